@@ -72,7 +72,7 @@ func (m *ConsumerGroupCurrentMemberAssignmentKey) Decode(src []byte, version int
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerGroupCurrentMemberAssignmentKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupCurrentMemberAssignmentKeyInfo, version, m == nil)
@@ -84,12 +84,15 @@ func (m *ConsumerGroupCurrentMemberAssignmentKey) DecodeWith(src []byte, version
 	return d.End(src, i, &consumerGroupCurrentMemberAssignmentKeyInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ConsumerGroupCurrentMemberAssignmentKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupCurrentMemberAssignmentKey) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.ClassicString(b, i, &m.GroupId, "GroupId")
 	i = d.ClassicString(b, i, &m.MemberId, "MemberId")

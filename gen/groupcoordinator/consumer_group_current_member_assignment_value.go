@@ -19,8 +19,8 @@ import (
 //	MemberEpoch                  0+        int32
 //	PreviousMemberEpoch          0+        int32
 //	State                        0+        int8
-//	AssignedPartitions           0+        []TopicPartitions
-//	PartitionsPendingRevocation  0+        []TopicPartitions
+//	AssignedPartitions           0+        []ConsumerGroupCurrentMemberAssignmentValueTopicPartitions
+//	PartitionsPendingRevocation  0+        []ConsumerGroupCurrentMemberAssignmentValueTopicPartitions
 type ConsumerGroupCurrentMemberAssignmentValue struct {
 	// Epoch that the member has reached and must name in its heartbeats.
 	MemberEpoch int32
@@ -40,7 +40,7 @@ type ConsumerGroupCurrentMemberAssignmentValue struct {
 	// grouped by topic.
 	PartitionsPendingRevocation []ConsumerGroupCurrentMemberAssignmentValueTopicPartitions
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ConsumerGroupCurrentMemberAssignmentValueTopicPartitions is an element of
@@ -70,7 +70,7 @@ type ConsumerGroupCurrentMemberAssignmentValueTopicPartitions struct {
 	// Can be null, default empty.
 	AssignmentEpochs []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewConsumerGroupCurrentMemberAssignmentValue returns a
@@ -119,7 +119,7 @@ func (m *ConsumerGroupCurrentMemberAssignmentValue) Decode(src []byte, version i
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerGroupCurrentMemberAssignmentValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupCurrentMemberAssignmentValueInfo, version, m == nil)
@@ -149,41 +149,49 @@ func (m *ConsumerGroupCurrentMemberAssignmentValueTopicPartitions) SetDefaults()
 	}
 }
 
-// consumerGroupCurrentMemberAssignmentValueSlabs batches the allocations of nested slices.
+// consumerGroupCurrentMemberAssignmentValueSlabs batches the allocations of
+// nested slices. See [codec.Slab].
 type consumerGroupCurrentMemberAssignmentValueSlabs struct {
 	int32s codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ConsumerGroupCurrentMemberAssignmentValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 9)
 	p := b[len(b)-9:]
 	binary.BigEndian.PutUint32(p, uint32(m.MemberEpoch))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.PreviousMemberEpoch))
 	p[8] = byte(m.State)
+
 	b = codec.AppendCompactLen(b, len(m.AssignedPartitions))
 	for j := range m.AssignedPartitions {
 		if b = m.AssignedPartitions[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "AssignedPartitions", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.PartitionsPendingRevocation))
 	for j := range m.PartitionsPendingRevocation {
 		if b = m.PartitionsPendingRevocation[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "PartitionsPendingRevocation", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupCurrentMemberAssignmentValueSlabs) int {
 	m.MemberEpoch, i = d.Int32(b, i, "MemberEpoch")
 	m.PreviousMemberEpoch, i = d.Int32(b, i, "PreviousMemberEpoch")
 	m.State, i = d.Int8(b, i, "State")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AssignedPartitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AssignedPartitions") // 18 is a lower bound on an element's size
 	if n > cap(m.AssignedPartitions) || m.AssignedPartitions == nil {
 		m.AssignedPartitions = make([]ConsumerGroupCurrentMemberAssignmentValueTopicPartitions, n)
 	} else if n > len(m.AssignedPartitions) {
-		clear(m.AssignedPartitions[len(m.AssignedPartitions):n])
+		clear(m.AssignedPartitions[len(m.AssignedPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.AssignedPartitions = m.AssignedPartitions[:n]
 	for j := range m.AssignedPartitions {
@@ -191,11 +199,12 @@ func (m *ConsumerGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b [
 			return d.InElement(i, "AssignedPartitions", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "PartitionsPendingRevocation")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "PartitionsPendingRevocation") // 18 is a lower bound on an element's size
 	if n > cap(m.PartitionsPendingRevocation) || m.PartitionsPendingRevocation == nil {
 		m.PartitionsPendingRevocation = make([]ConsumerGroupCurrentMemberAssignmentValueTopicPartitions, n)
 	} else if n > len(m.PartitionsPendingRevocation) {
-		clear(m.PartitionsPendingRevocation[len(m.PartitionsPendingRevocation):n])
+		clear(m.PartitionsPendingRevocation[len(m.PartitionsPendingRevocation):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.PartitionsPendingRevocation = m.PartitionsPendingRevocation[:n]
 	for j := range m.PartitionsPendingRevocation {
@@ -203,62 +212,73 @@ func (m *ConsumerGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b [
 			return d.InElement(i, "PartitionsPendingRevocation", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *ConsumerGroupCurrentMemberAssignmentValueTopicPartitions) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
 	b = codec.AppendCompactInt32s(b, m.Partitions)
+
 	if m.AssignmentEpochs == nil || len(m.AssignmentEpochs) != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *ConsumerGroupCurrentMemberAssignmentValueTopicPartitions) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if m.AssignmentEpochs == nil || len(m.AssignmentEpochs) != 0 {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if m.AssignmentEpochs == nil || len(m.AssignmentEpochs) != 0 {
 		b, start = e.BeginTag(b, 0)
 		b = codec.AppendInts(b, codec.Compact|codec.Nullable, m.AssignmentEpochs)
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
-func (m *ConsumerGroupCurrentMemberAssignmentValueTopicPartitions) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupCurrentMemberAssignmentValueSlabs, groups int) int {
+func (m *ConsumerGroupCurrentMemberAssignmentValueTopicPartitions) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupCurrentMemberAssignmentValueSlabs, remaining int) int {
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
-	i = d.CompactInt32s(b, i, &m.Partitions, &slabs.int32s, 2*groups, "Partitions")
+
+	i = d.CompactInt32s(b, i, &m.Partitions, &slabs.int32s, 2*remaining, "Partitions")
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.AssignmentEpochs = []int32{}
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
-	return m.decodeTags(d, b, i, version, slabs, groups)
+	return m.decodeTags(d, b, i, version, slabs, remaining)
 }
 
-func (m *ConsumerGroupCurrentMemberAssignmentValueTopicPartitions) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupCurrentMemberAssignmentValueSlabs, groups int) int {
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+func (m *ConsumerGroupCurrentMemberAssignmentValueTopicPartitions) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupCurrentMemberAssignmentValueSlabs, remaining int) int {
 	var found [1]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
 			found[0], i = true, t.Start
-			i = codec.Ints(d, t.Bytes, i, codec.Compact|codec.Nullable, &m.AssignmentEpochs, &slabs.int32s, 2*groups, "AssignmentEpochs")
+			i = codec.Ints(d, t.Bytes, i, codec.Compact|codec.Nullable, &m.AssignmentEpochs, &slabs.int32s, 2*remaining, "AssignmentEpochs")
 			t.Done(i, "AssignmentEpochs")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.AssignmentEpochs = []int32{}
 	}

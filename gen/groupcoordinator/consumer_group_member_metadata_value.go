@@ -28,7 +28,7 @@ import (
 //	SubscribedTopicRegex   0+        string, nullable
 //	RebalanceTimeoutMs     0+        int32
 //	ServerAssignor         0+        string, nullable
-//	ClassicMemberMetadata  0+        ClassicMemberMetadata, nullable, tag 0
+//	ClassicMemberMetadata  0+        ConsumerGroupMemberMetadataValueClassicMemberMetadata, nullable, tag 0
 type ConsumerGroupMemberMetadataValue struct {
 	// Name that the operator gave to a static member (group.instance.id,
 	// KIP-345); null for a dynamic member.
@@ -74,7 +74,7 @@ type ConsumerGroupMemberMetadataValue struct {
 	// Can be null.
 	ClassicMemberMetadata *ConsumerGroupMemberMetadataValueClassicMemberMetadata
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ConsumerGroupMemberMetadataValueClassicMemberMetadata is the type of
@@ -82,7 +82,7 @@ type ConsumerGroupMemberMetadataValue struct {
 //
 //	field               versions  wire type
 //	SessionTimeoutMs    0+        int32
-//	SupportedProtocols  0+        []ClassicProtocol
+//	SupportedProtocols  0+        []ConsumerGroupMemberMetadataValueClassicProtocol
 type ConsumerGroupMemberMetadataValueClassicMemberMetadata struct {
 	// Time in milliseconds without a heartbeat after which the coordinator
 	// removes the classic member.
@@ -92,7 +92,7 @@ type ConsumerGroupMemberMetadataValueClassicMemberMetadata struct {
 	// first.
 	SupportedProtocols []ConsumerGroupMemberMetadataValueClassicProtocol
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ConsumerGroupMemberMetadataValueClassicProtocol is an element of
@@ -110,7 +110,7 @@ type ConsumerGroupMemberMetadataValueClassicProtocol struct {
 	// ConsumerProtocolSubscription.
 	Metadata []byte
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewConsumerGroupMemberMetadataValue returns a
@@ -177,7 +177,7 @@ func (m *ConsumerGroupMemberMetadataValue) Decode(src []byte, version int16) err
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerGroupMemberMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupMemberMetadataValueInfo, version, m == nil)
@@ -213,11 +213,13 @@ func (m *ConsumerGroupMemberMetadataValueClassicProtocol) SetDefaults() {
 	*m = ConsumerGroupMemberMetadataValueClassicProtocol{}
 }
 
-// consumerGroupMemberMetadataValueSlabs batches the allocations of nested slices.
+// consumerGroupMemberMetadataValueSlabs batches the allocations of nested
+// slices. See [codec.Slab].
 type consumerGroupMemberMetadataValueSlabs struct {
 	consumerGroupMemberMetadataValueClassicProtocolList codec.Slab[ConsumerGroupMemberMetadataValueClassicProtocol]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ConsumerGroupMemberMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.InstanceId), "InstanceId"), m.InstanceId)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.RackId), "RackId"), m.RackId)
@@ -227,31 +229,38 @@ func (m *ConsumerGroupMemberMetadataValue) encode(e *codec.Encoder, b []byte, ve
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.SubscribedTopicRegex), "SubscribedTopicRegex"), m.SubscribedTopicRegex)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.RebalanceTimeoutMs))
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ServerAssignor), "ServerAssignor"), m.ServerAssignor)
+
 	if m.ClassicMemberMetadata == nil || !m.ClassicMemberMetadata.isDefault() || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *ConsumerGroupMemberMetadataValue) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if m.ClassicMemberMetadata == nil || !m.ClassicMemberMetadata.isDefault() {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if m.ClassicMemberMetadata == nil || !m.ClassicMemberMetadata.isDefault() {
 		b, start = e.BeginTag(b, 0)
 		if m.ClassicMemberMetadata == nil {
-			b = append(b, 0)
-		} else if b = append(b, 1); !e.Failed() {
+			b = append(b, 0) // null
+		} else if b = append(b, 1); !e.Failed() { // 1 means not null
 			b = e.InField(m.ClassicMemberMetadata.encode(e, b, version), "ClassicMemberMetadata")
 		}
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupMemberMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupMemberMetadataValueSlabs) int {
 	i = d.CompactNullString(b, i, &m.InstanceId, "InstanceId")
 	i = d.CompactNullString(b, i, &m.RackId, "RackId")
@@ -261,21 +270,24 @@ func (m *ConsumerGroupMemberMetadataValue) decode(d *codec.Decoder, b []byte, i 
 	i = d.CompactNullString(b, i, &m.SubscribedTopicRegex, "SubscribedTopicRegex")
 	m.RebalanceTimeoutMs, i = d.Int32(b, i, "RebalanceTimeoutMs")
 	i = d.CompactNullString(b, i, &m.ServerAssignor, "ServerAssignor")
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		if m.ClassicMemberMetadata == nil {
 			m.ClassicMemberMetadata = new(ConsumerGroupMemberMetadataValueClassicMemberMetadata)
 		} else {
 			*m.ClassicMemberMetadata = ConsumerGroupMemberMetadataValueClassicMemberMetadata{}
 		}
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *ConsumerGroupMemberMetadataValue) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupMemberMetadataValueSlabs) int {
 	var found [1]bool
 	var present bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -295,6 +307,7 @@ func (m *ConsumerGroupMemberMetadataValue) decodeTags(d *codec.Decoder, b []byte
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		if m.ClassicMemberMetadata == nil {
 			m.ClassicMemberMetadata = new(ConsumerGroupMemberMetadataValueClassicMemberMetadata)
@@ -314,6 +327,7 @@ func (m *ConsumerGroupMemberMetadataValueClassicMemberMetadata) isDefault() bool
 
 func (m *ConsumerGroupMemberMetadataValueClassicMemberMetadata) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.SessionTimeoutMs))
+
 	b = codec.AppendCompactLen(b, len(m.SupportedProtocols))
 	for j, list := 0, m.SupportedProtocols; j < len(list); j++ {
 		elem := &list[j]
@@ -325,14 +339,16 @@ func (m *ConsumerGroupMemberMetadataValueClassicMemberMetadata) encode(e *codec.
 			return e.InElement(b, "SupportedProtocols", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ConsumerGroupMemberMetadataValueClassicMemberMetadata) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupMemberMetadataValueSlabs, groups int) int {
+func (m *ConsumerGroupMemberMetadataValueClassicMemberMetadata) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupMemberMetadataValueSlabs, remaining int) int {
 	m.SessionTimeoutMs, i = d.Int32(b, i, "SessionTimeoutMs")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "SupportedProtocols")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "SupportedProtocols") // 3 is a lower bound on an element's size
 	if n > cap(m.SupportedProtocols) || m.SupportedProtocols == nil {
-		m.SupportedProtocols = slabs.consumerGroupMemberMetadataValueClassicProtocolList.Make(n, groups, (len(b)-i)/3)
+		m.SupportedProtocols = slabs.consumerGroupMemberMetadataValueClassicProtocolList.Make(n, remaining, (len(b)-i)/3)
 	}
 	m.SupportedProtocols = m.SupportedProtocols[:n]
 	for j, list := 0, m.SupportedProtocols; j < len(list); j++ {
@@ -340,10 +356,11 @@ func (m *ConsumerGroupMemberMetadataValueClassicMemberMetadata) decode(d *codec.
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		i = d.CompactBytes(b, i, codec.Compact, &elem.Metadata, "Metadata")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "SupportedProtocols", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -60,7 +60,7 @@ func (m *ConsumerGroupMetadataKey) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerGroupMetadataKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupMetadataKeyInfo, version, m == nil)
@@ -72,11 +72,14 @@ func (m *ConsumerGroupMetadataKey) DecodeWith(src []byte, version int16, flags k
 	return d.End(src, i, &consumerGroupMetadataKeyInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ConsumerGroupMetadataKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupMetadataKey) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.ClassicString(b, i, &m.GroupId, "GroupId")
 	return i

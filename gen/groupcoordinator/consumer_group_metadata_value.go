@@ -30,7 +30,7 @@ type ConsumerGroupMetadataValue struct {
 	// (KIP-1101); if it changes, a new assignment is needed. 0 for no topics.
 	MetadataHash int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewConsumerGroupMetadataValue returns a ConsumerGroupMetadataValue with all
@@ -74,7 +74,7 @@ func (m *ConsumerGroupMetadataValue) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerGroupMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupMetadataValueInfo, version, m == nil)
@@ -85,41 +85,52 @@ func (m *ConsumerGroupMetadataValue) DecodeWith(src []byte, version int16, flags
 	return d.End(src, i, &consumerGroupMetadataValueInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ConsumerGroupMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.Epoch))
+
 	if m.MetadataHash != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *ConsumerGroupMetadataValue) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if m.MetadataHash != 0 {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if m.MetadataHash != 0 {
 		b, start = e.BeginTag(b, 0)
 		b = binary.BigEndian.AppendUint64(b, uint64(m.MetadataHash))
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Epoch, i = d.Int32(b, i, "Epoch")
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.MetadataHash = 0
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *ConsumerGroupMetadataValue) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
 	var found [1]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -132,6 +143,7 @@ func (m *ConsumerGroupMetadataValue) decodeTags(d *codec.Decoder, b []byte, i in
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.MetadataHash = 0
 	}

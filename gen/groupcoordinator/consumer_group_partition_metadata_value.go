@@ -19,12 +19,12 @@ import (
 // (KIP-1101).
 //
 //	field   versions  wire type
-//	Topics  0+        []TopicMetadata
+//	Topics  0+        []ConsumerGroupPartitionMetadataValueTopicMetadata
 type ConsumerGroupPartitionMetadataValue struct {
 	// Topics that at least one member subscribes to, one entry per topic.
 	Topics []ConsumerGroupPartitionMetadataValueTopicMetadata
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ConsumerGroupPartitionMetadataValueTopicMetadata is an element of
@@ -34,7 +34,7 @@ type ConsumerGroupPartitionMetadataValue struct {
 //	TopicId            0+        uuid
 //	TopicName          0+        string
 //	NumPartitions      0+        int32
-//	PartitionMetadata  0+        []PartitionMetadata
+//	PartitionMetadata  0+        []ConsumerGroupPartitionMetadataValuePartitionMetadata
 type ConsumerGroupPartitionMetadataValueTopicMetadata struct {
 	// UUID of the topic; a topic that is deleted and created again gets a new
 	// one (KIP-516).
@@ -51,7 +51,7 @@ type ConsumerGroupPartitionMetadataValueTopicMetadata struct {
 	// used after 4.0.
 	PartitionMetadata []ConsumerGroupPartitionMetadataValuePartitionMetadata
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ConsumerGroupPartitionMetadataValuePartitionMetadata is an element of
@@ -67,7 +67,7 @@ type ConsumerGroupPartitionMetadataValuePartitionMetadata struct {
 	// Racks of the brokers that hold a replica of the partition.
 	Racks []string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewConsumerGroupPartitionMetadataValue returns a
@@ -115,7 +115,7 @@ func (m *ConsumerGroupPartitionMetadataValue) Decode(src []byte, version int16) 
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerGroupPartitionMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupPartitionMetadataValueInfo, version, m == nil)
@@ -152,12 +152,14 @@ func (m *ConsumerGroupPartitionMetadataValuePartitionMetadata) SetDefaults() {
 	*m = ConsumerGroupPartitionMetadataValuePartitionMetadata{}
 }
 
-// consumerGroupPartitionMetadataValueSlabs batches the allocations of nested slices.
+// consumerGroupPartitionMetadataValueSlabs batches the allocations of nested
+// slices. See [codec.Slab].
 type consumerGroupPartitionMetadataValueSlabs struct {
 	consumerGroupPartitionMetadataValuePartitionMetadataList codec.Slab[ConsumerGroupPartitionMetadataValuePartitionMetadata]
 	strings                                                  codec.Slab[string]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ConsumerGroupPartitionMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -165,15 +167,18 @@ func (m *ConsumerGroupPartitionMetadataValue) encode(e *codec.Encoder, b []byte,
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupPartitionMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupPartitionMetadataValueSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 23, "Topics")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 23, "Topics") // 23 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[ConsumerGroupPartitionMetadataValueTopicMetadata](n, &slabs.consumerGroupPartitionMetadataValuePartitionMetadataList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -181,6 +186,7 @@ func (m *ConsumerGroupPartitionMetadataValue) decode(d *codec.Decoder, b []byte,
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -188,6 +194,7 @@ func (m *ConsumerGroupPartitionMetadataValueTopicMetadata) encode(e *codec.Encod
 	b = append(b, m.TopicId[:]...)
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.NumPartitions))
+
 	b = codec.AppendCompactLen(b, len(m.PartitionMetadata))
 	if e.Failed() {
 		return b
@@ -201,29 +208,33 @@ func (m *ConsumerGroupPartitionMetadataValueTopicMetadata) encode(e *codec.Encod
 			return e.InElement(b, "PartitionMetadata", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ConsumerGroupPartitionMetadataValueTopicMetadata) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupPartitionMetadataValueSlabs, groups int) int {
+func (m *ConsumerGroupPartitionMetadataValueTopicMetadata) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupPartitionMetadataValueSlabs, remaining int) int {
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
+
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
+
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "NumPartitions:4")
 	}
 	m.NumPartitions = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "PartitionMetadata")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "PartitionMetadata") // 6 is a lower bound on an element's size
 	if n > cap(m.PartitionMetadata) || m.PartitionMetadata == nil {
-		m.PartitionMetadata = slabs.consumerGroupPartitionMetadataValuePartitionMetadataList.Make(n, groups, (len(b)-i)/6)
+		m.PartitionMetadata = slabs.consumerGroupPartitionMetadataValuePartitionMetadataList.Make(n, remaining, (len(b)-i)/6)
 	} else if n > len(m.PartitionMetadata) {
-		clear(m.PartitionMetadata[len(m.PartitionMetadata):n])
+		clear(m.PartitionMetadata[len(m.PartitionMetadata):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.PartitionMetadata = m.PartitionMetadata[:n]
-	partitionMetadataLeft := codec.Groups(groups, len(m.PartitionMetadata))
+	partitionMetadataLeft := codec.Groups(remaining, len(m.PartitionMetadata))
 	for j, list := 0, m.PartitionMetadata; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 4 {
@@ -231,12 +242,14 @@ func (m *ConsumerGroupPartitionMetadataValueTopicMetadata) decode(d *codec.Decod
 		}
 		elem.Partition = int32(binary.BigEndian.Uint32(b[i:]))
 		i += 4
+
 		i = d.Strings(b, i, codec.Compact, &elem.Racks, &slabs.strings, partitionMetadataLeft-j, "Racks")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "PartitionMetadata", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -69,7 +69,7 @@ func (m *ConsumerGroupRegularExpressionKey) Decode(src []byte, version int16) er
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerGroupRegularExpressionKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupRegularExpressionKeyInfo, version, m == nil)
@@ -81,12 +81,15 @@ func (m *ConsumerGroupRegularExpressionKey) DecodeWith(src []byte, version int16
 	return d.End(src, i, &consumerGroupRegularExpressionKeyInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ConsumerGroupRegularExpressionKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = append(e.ClassicStringLen(b, len(m.RegularExpression), "RegularExpression"), m.RegularExpression...)
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupRegularExpressionKey) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.ClassicString(b, i, &m.GroupId, "GroupId")
 	i = d.ClassicString(b, i, &m.RegularExpression, "RegularExpression")

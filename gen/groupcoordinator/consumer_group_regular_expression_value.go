@@ -29,7 +29,7 @@ type ConsumerGroupRegularExpressionValue struct {
 	// Time of the evaluation, in milliseconds since the Unix epoch.
 	Timestamp int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewConsumerGroupRegularExpressionValue returns a
@@ -77,7 +77,7 @@ func (m *ConsumerGroupRegularExpressionValue) Decode(src []byte, version int16) 
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerGroupRegularExpressionValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupRegularExpressionValueInfo, version, m == nil)
@@ -89,15 +89,20 @@ func (m *ConsumerGroupRegularExpressionValue) DecodeWith(src []byte, version int
 	return d.End(src, i, &consumerGroupRegularExpressionValueInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ConsumerGroupRegularExpressionValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.Strings(b, codec.Compact, m.Topics, "Topics")
+
 	b = codec.Extend(b, 16)
 	p := b[len(b)-16:]
 	binary.BigEndian.PutUint64(p, uint64(m.Version))
 	binary.BigEndian.PutUint64(p[8:], uint64(m.Timestamp))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupRegularExpressionValue) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.Strings(b, i, codec.Compact, &m.Topics, nil, 1, "Topics")
 	m.Version, i = d.Int64(b, i, "Version")

@@ -14,12 +14,12 @@ import (
 // reaches when all members have followed the assignment (KIP-848).
 //
 //	field            versions  wire type
-//	TopicPartitions  0+        []TopicPartition
+//	TopicPartitions  0+        []ConsumerGroupTargetAssignmentMemberValueTopicPartition
 type ConsumerGroupTargetAssignmentMemberValue struct {
 	// Partitions that the member should get, grouped by topic.
 	TopicPartitions []ConsumerGroupTargetAssignmentMemberValueTopicPartition
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ConsumerGroupTargetAssignmentMemberValueTopicPartition is an element of
@@ -36,7 +36,7 @@ type ConsumerGroupTargetAssignmentMemberValueTopicPartition struct {
 	// Numbers of the topic's partitions, counted from 0.
 	Partitions []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewConsumerGroupTargetAssignmentMemberValue returns a
@@ -85,7 +85,7 @@ func (m *ConsumerGroupTargetAssignmentMemberValue) Decode(src []byte, version in
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerGroupTargetAssignmentMemberValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupTargetAssignmentMemberValueInfo, version, m == nil)
@@ -109,11 +109,13 @@ func (m *ConsumerGroupTargetAssignmentMemberValueTopicPartition) SetDefaults() {
 	*m = ConsumerGroupTargetAssignmentMemberValueTopicPartition{}
 }
 
-// consumerGroupTargetAssignmentMemberValueSlabs batches the allocations of nested slices.
+// consumerGroupTargetAssignmentMemberValueSlabs batches the allocations of
+// nested slices. See [codec.Slab].
 type consumerGroupTargetAssignmentMemberValueSlabs struct {
 	int32s codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ConsumerGroupTargetAssignmentMemberValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.TopicPartitions))
 	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
@@ -121,20 +123,23 @@ func (m *ConsumerGroupTargetAssignmentMemberValue) encode(e *codec.Encoder, b []
 		b = append(b, elem.TopicId[:]...)
 		b = codec.AppendCompactInt32s(b, elem.Partitions)
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "TopicPartitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupTargetAssignmentMemberValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupTargetAssignmentMemberValueSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "TopicPartitions")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "TopicPartitions") // 18 is a lower bound on an element's size
 	if n > cap(m.TopicPartitions) || m.TopicPartitions == nil {
 		m.TopicPartitions = make([]ConsumerGroupTargetAssignmentMemberValueTopicPartition, n)
 	} else if n > len(m.TopicPartitions) {
-		clear(m.TopicPartitions[len(m.TopicPartitions):n])
+		clear(m.TopicPartitions[len(m.TopicPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.TopicPartitions = m.TopicPartitions[:n]
 	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
@@ -144,12 +149,14 @@ func (m *ConsumerGroupTargetAssignmentMemberValue) decode(d *codec.Decoder, b []
 		}
 		elem.TopicId = kwire.UUID(b[i:])
 		i += 16
+
 		i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.TopicPartitions)-j, "Partitions")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "TopicPartitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

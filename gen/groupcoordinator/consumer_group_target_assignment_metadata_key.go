@@ -68,7 +68,7 @@ func (m *ConsumerGroupTargetAssignmentMetadataKey) Decode(src []byte, version in
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerGroupTargetAssignmentMetadataKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupTargetAssignmentMetadataKeyInfo, version, m == nil)
@@ -80,11 +80,14 @@ func (m *ConsumerGroupTargetAssignmentMetadataKey) DecodeWith(src []byte, versio
 	return d.End(src, i, &consumerGroupTargetAssignmentMetadataKeyInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ConsumerGroupTargetAssignmentMetadataKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupTargetAssignmentMetadataKey) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.ClassicString(b, i, &m.GroupId, "GroupId")
 	return i

@@ -3,287 +3,496 @@
 package groupcoordinator
 
 // The linker omits the methods below if a program does not use them.
+//
+// Each field has its name and type as in the schema, its versions, and options:
+//
+//	null=7+      the versions in which it is nullable
+//	tag0=12+     its tag, and the versions in which it is tagged
+//	flexible=2+  its flexible versions, if they differ from those of the message
+//	entity=x     its entity type
+//	key          it is a map key
+//	ignorable    it is omitted without an error in versions that lack it
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ConsumerGroupCurrentMemberAssignmentKey) SchemaFacts() string {
-	return `
-ConsumerGroupCurrentMemberAssignmentKey: GroupId string 0+; MemberId string 0+`
+	return "" +
+		"\nConsumerGroupCurrentMemberAssignmentKey:" +
+		" GroupId string 0+" +
+		"; MemberId string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ConsumerGroupCurrentMemberAssignmentValue) SchemaFacts() string {
-	return `
-ConsumerGroupCurrentMemberAssignmentValue: MemberEpoch int32 0+; PreviousMemberEpoch int32 0+; State int8 0+; AssignedPartitions []TopicPartitions 0+; PartitionsPendingRevocation []TopicPartitions 0+
-TopicPartitions: TopicId uuid 0+; Partitions []int32 0+; AssignmentEpochs []int32 0+ null=0+ tag0=0+`
+	return "" +
+		"\nConsumerGroupCurrentMemberAssignmentValue:" +
+		" MemberEpoch int32 0+" +
+		"; PreviousMemberEpoch int32 0+" +
+		"; State int8 0+" +
+		"; AssignedPartitions []TopicPartitions 0+" +
+		"; PartitionsPendingRevocation []TopicPartitions 0+" +
+
+		"\nTopicPartitions:" +
+		" TopicId uuid 0+" +
+		"; Partitions []int32 0+" +
+		"; AssignmentEpochs []int32 0+ null=0+ tag0=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ConsumerGroupMemberMetadataKey) SchemaFacts() string {
-	return `
-ConsumerGroupMemberMetadataKey: GroupId string 0+; MemberId string 0+`
+	return "" +
+		"\nConsumerGroupMemberMetadataKey:" +
+		" GroupId string 0+" +
+		"; MemberId string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ConsumerGroupMemberMetadataValue) SchemaFacts() string {
-	return `
-ConsumerGroupMemberMetadataValue: InstanceId string 0+ null=0+; RackId string 0+ null=0+; ClientId string 0+; ClientHost string 0+; SubscribedTopicNames []string 0+; SubscribedTopicRegex string 0+ null=0+; RebalanceTimeoutMs int32 0+; ServerAssignor string 0+ null=0+; ClassicMemberMetadata ClassicMemberMetadata 0+ null=0+ tag0=0+
-ClassicMemberMetadata: SessionTimeoutMs int32 0+; SupportedProtocols []ClassicProtocol 0+
-ClassicProtocol: Name string 0+; Metadata bytes 0+`
+	return "" +
+		"\nConsumerGroupMemberMetadataValue:" +
+		" InstanceId string 0+ null=0+" +
+		"; RackId string 0+ null=0+" +
+		"; ClientId string 0+" +
+		"; ClientHost string 0+" +
+		"; SubscribedTopicNames []string 0+" +
+		"; SubscribedTopicRegex string 0+ null=0+" +
+		"; RebalanceTimeoutMs int32 0+" +
+		"; ServerAssignor string 0+ null=0+" +
+		"; ClassicMemberMetadata ClassicMemberMetadata 0+ null=0+ tag0=0+" +
+
+		"\nClassicMemberMetadata:" +
+		" SessionTimeoutMs int32 0+" +
+		"; SupportedProtocols []ClassicProtocol 0+" +
+
+		"\nClassicProtocol:" +
+		" Name string 0+" +
+		"; Metadata bytes 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ConsumerGroupMetadataKey) SchemaFacts() string {
-	return `
-ConsumerGroupMetadataKey: GroupId string 0+`
+	return "" +
+		"\nConsumerGroupMetadataKey:" +
+		" GroupId string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ConsumerGroupMetadataValue) SchemaFacts() string {
-	return `
-ConsumerGroupMetadataValue: Epoch int32 0+; MetadataHash int64 0+ tag0=0+`
+	return "" +
+		"\nConsumerGroupMetadataValue:" +
+		" Epoch int32 0+" +
+		"; MetadataHash int64 0+ tag0=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ConsumerGroupPartitionMetadataKey) SchemaFacts() string {
-	return `
-ConsumerGroupPartitionMetadataKey: GroupId string 0+`
+	return "" +
+		"\nConsumerGroupPartitionMetadataKey:" +
+		" GroupId string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ConsumerGroupPartitionMetadataValue) SchemaFacts() string {
-	return `
-ConsumerGroupPartitionMetadataValue: Topics []TopicMetadata 0+
-TopicMetadata: TopicId uuid 0+; TopicName string 0+; NumPartitions int32 0+; PartitionMetadata []PartitionMetadata 0+
-PartitionMetadata: Partition int32 0+; Racks []string 0+`
+	return "" +
+		"\nConsumerGroupPartitionMetadataValue:" +
+		" Topics []TopicMetadata 0+" +
+
+		"\nTopicMetadata:" +
+		" TopicId uuid 0+" +
+		"; TopicName string 0+" +
+		"; NumPartitions int32 0+" +
+		"; PartitionMetadata []PartitionMetadata 0+" +
+
+		"\nPartitionMetadata:" +
+		" Partition int32 0+" +
+		"; Racks []string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ConsumerGroupRegularExpressionKey) SchemaFacts() string {
-	return `
-ConsumerGroupRegularExpressionKey: GroupId string 0+; RegularExpression string 0+`
+	return "" +
+		"\nConsumerGroupRegularExpressionKey:" +
+		" GroupId string 0+" +
+		"; RegularExpression string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ConsumerGroupRegularExpressionValue) SchemaFacts() string {
-	return `
-ConsumerGroupRegularExpressionValue: Topics []string 0+; Version int64 0+; Timestamp int64 0+`
+	return "" +
+		"\nConsumerGroupRegularExpressionValue:" +
+		" Topics []string 0+" +
+		"; Version int64 0+" +
+		"; Timestamp int64 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ConsumerGroupTargetAssignmentMemberKey) SchemaFacts() string {
-	return `
-ConsumerGroupTargetAssignmentMemberKey: GroupId string 0+; MemberId string 0+`
+	return "" +
+		"\nConsumerGroupTargetAssignmentMemberKey:" +
+		" GroupId string 0+" +
+		"; MemberId string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ConsumerGroupTargetAssignmentMemberValue) SchemaFacts() string {
-	return `
-ConsumerGroupTargetAssignmentMemberValue: TopicPartitions []TopicPartition 0+
-TopicPartition: TopicId uuid 0+; Partitions []int32 0+`
+	return "" +
+		"\nConsumerGroupTargetAssignmentMemberValue:" +
+		" TopicPartitions []TopicPartition 0+" +
+
+		"\nTopicPartition:" +
+		" TopicId uuid 0+" +
+		"; Partitions []int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ConsumerGroupTargetAssignmentMetadataKey) SchemaFacts() string {
-	return `
-ConsumerGroupTargetAssignmentMetadataKey: GroupId string 0+`
+	return "" +
+		"\nConsumerGroupTargetAssignmentMetadataKey:" +
+		" GroupId string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ConsumerGroupTargetAssignmentMetadataValue) SchemaFacts() string {
-	return `
-ConsumerGroupTargetAssignmentMetadataValue: AssignmentEpoch int32 0+; AssignmentTimestamp int64 0+ tag0=0+ ignorable`
+	return "" +
+		"\nConsumerGroupTargetAssignmentMetadataValue:" +
+		" AssignmentEpoch int32 0+" +
+		"; AssignmentTimestamp int64 0+ tag0=0+ ignorable"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*GroupMetadataKey) SchemaFacts() string {
-	return `
-GroupMetadataKey: group string 0+`
+	return "" +
+		"\nGroupMetadataKey:" +
+		" group string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*GroupMetadataValue) SchemaFacts() string {
-	return `
-GroupMetadataValue: protocolType string 0+; generation int32 0+; protocol string 0+ null=0+; leader string 0+ null=0+; currentStateTimestamp int64 2+ ignorable; members []MemberMetadata 0+
-MemberMetadata: memberId string 0+; groupInstanceId string 3+ null=3+ ignorable; clientId string 0+; clientHost string 0+; rebalanceTimeout int32 1+ ignorable; sessionTimeout int32 0+; subscription bytes 0+; assignment bytes 0+`
+	return "" +
+		"\nGroupMetadataValue:" +
+		" protocolType string 0+" +
+		"; generation int32 0+" +
+		"; protocol string 0+ null=0+" +
+		"; leader string 0+ null=0+" +
+		"; currentStateTimestamp int64 2+ ignorable" +
+		"; members []MemberMetadata 0+" +
+
+		"\nMemberMetadata:" +
+		" memberId string 0+" +
+		"; groupInstanceId string 3+ null=3+ ignorable" +
+		"; clientId string 0+" +
+		"; clientHost string 0+" +
+		"; rebalanceTimeout int32 1+ ignorable" +
+		"; sessionTimeout int32 0+" +
+		"; subscription bytes 0+" +
+		"; assignment bytes 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*LegacyOffsetCommitKey) SchemaFacts() string {
-	return `
-LegacyOffsetCommitKey: group string 0+; topic string 0+; partition int32 0+`
+	return "" +
+		"\nLegacyOffsetCommitKey:" +
+		" group string 0+" +
+		"; topic string 0+" +
+		"; partition int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*LegacyOffsetCommitValue) SchemaFacts() string {
-	return `
-LegacyOffsetCommitValue: offset int64 0+; metadata string 0+; commitTimestamp int64 0+`
+	return "" +
+		"\nLegacyOffsetCommitValue:" +
+		" offset int64 0+" +
+		"; metadata string 0+" +
+		"; commitTimestamp int64 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*OffsetCommitKey) SchemaFacts() string {
-	return `
-OffsetCommitKey: group string 0+; topic string 0+; partition int32 0+`
+	return "" +
+		"\nOffsetCommitKey:" +
+		" group string 0+" +
+		"; topic string 0+" +
+		"; partition int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*OffsetCommitValue) SchemaFacts() string {
-	return `
-OffsetCommitValue: offset int64 0+; leaderEpoch int32 3+ ignorable; metadata string 0+; commitTimestamp int64 0+; expireTimestamp int64 1 ignorable; topicId uuid 4+ tag0=4+ ignorable`
+	return "" +
+		"\nOffsetCommitValue:" +
+		" offset int64 0+" +
+		"; leaderEpoch int32 3+ ignorable" +
+		"; metadata string 0+" +
+		"; commitTimestamp int64 0+" +
+		"; expireTimestamp int64 1 ignorable" +
+		"; topicId uuid 4+ tag0=4+ ignorable"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareGroupCurrentMemberAssignmentKey) SchemaFacts() string {
-	return `
-ShareGroupCurrentMemberAssignmentKey: GroupId string 0+; MemberId string 0+`
+	return "" +
+		"\nShareGroupCurrentMemberAssignmentKey:" +
+		" GroupId string 0+" +
+		"; MemberId string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareGroupCurrentMemberAssignmentValue) SchemaFacts() string {
-	return `
-ShareGroupCurrentMemberAssignmentValue: MemberEpoch int32 0+; PreviousMemberEpoch int32 0+; State int8 0+; AssignedPartitions []TopicPartitions 0+
-TopicPartitions: TopicId uuid 0+; Partitions []int32 0+`
+	return "" +
+		"\nShareGroupCurrentMemberAssignmentValue:" +
+		" MemberEpoch int32 0+" +
+		"; PreviousMemberEpoch int32 0+" +
+		"; State int8 0+" +
+		"; AssignedPartitions []TopicPartitions 0+" +
+
+		"\nTopicPartitions:" +
+		" TopicId uuid 0+" +
+		"; Partitions []int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareGroupMemberMetadataKey) SchemaFacts() string {
-	return `
-ShareGroupMemberMetadataKey: GroupId string 0+; MemberId string 0+`
+	return "" +
+		"\nShareGroupMemberMetadataKey:" +
+		" GroupId string 0+" +
+		"; MemberId string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareGroupMemberMetadataValue) SchemaFacts() string {
-	return `
-ShareGroupMemberMetadataValue: RackId string 0+ null=0+; ClientId string 0+; ClientHost string 0+; SubscribedTopicNames []string 0+`
+	return "" +
+		"\nShareGroupMemberMetadataValue:" +
+		" RackId string 0+ null=0+" +
+		"; ClientId string 0+" +
+		"; ClientHost string 0+" +
+		"; SubscribedTopicNames []string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareGroupMetadataKey) SchemaFacts() string {
-	return `
-ShareGroupMetadataKey: GroupId string 0+`
+	return "" +
+		"\nShareGroupMetadataKey:" +
+		" GroupId string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareGroupMetadataValue) SchemaFacts() string {
-	return `
-ShareGroupMetadataValue: Epoch int32 0+; MetadataHash int64 0+`
+	return "" +
+		"\nShareGroupMetadataValue:" +
+		" Epoch int32 0+" +
+		"; MetadataHash int64 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareGroupStatePartitionMetadataKey) SchemaFacts() string {
-	return `
-ShareGroupStatePartitionMetadataKey: GroupId string 0+`
+	return "" +
+		"\nShareGroupStatePartitionMetadataKey:" +
+		" GroupId string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareGroupStatePartitionMetadataValue) SchemaFacts() string {
-	return `
-ShareGroupStatePartitionMetadataValue: InitializingTopics []TopicPartitionsInfo 0+; InitializedTopics []TopicPartitionsInfo 0+; DeletingTopics []TopicInfo 0+
-TopicPartitionsInfo: TopicId uuid 0+; TopicName string 0+; Partitions []int32 0+
-TopicInfo: TopicId uuid 0+; TopicName string 0+`
+	return "" +
+		"\nShareGroupStatePartitionMetadataValue:" +
+		" InitializingTopics []TopicPartitionsInfo 0+" +
+		"; InitializedTopics []TopicPartitionsInfo 0+" +
+		"; DeletingTopics []TopicInfo 0+" +
+
+		"\nTopicPartitionsInfo:" +
+		" TopicId uuid 0+" +
+		"; TopicName string 0+" +
+		"; Partitions []int32 0+" +
+
+		"\nTopicInfo:" +
+		" TopicId uuid 0+" +
+		"; TopicName string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareGroupTargetAssignmentMemberKey) SchemaFacts() string {
-	return `
-ShareGroupTargetAssignmentMemberKey: GroupId string 0+; MemberId string 0+`
+	return "" +
+		"\nShareGroupTargetAssignmentMemberKey:" +
+		" GroupId string 0+" +
+		"; MemberId string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareGroupTargetAssignmentMemberValue) SchemaFacts() string {
-	return `
-ShareGroupTargetAssignmentMemberValue: TopicPartitions []TopicPartition 0+
-TopicPartition: TopicId uuid 0+; Partitions []int32 0+`
+	return "" +
+		"\nShareGroupTargetAssignmentMemberValue:" +
+		" TopicPartitions []TopicPartition 0+" +
+
+		"\nTopicPartition:" +
+		" TopicId uuid 0+" +
+		"; Partitions []int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareGroupTargetAssignmentMetadataKey) SchemaFacts() string {
-	return `
-ShareGroupTargetAssignmentMetadataKey: GroupId string 0+`
+	return "" +
+		"\nShareGroupTargetAssignmentMetadataKey:" +
+		" GroupId string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareGroupTargetAssignmentMetadataValue) SchemaFacts() string {
-	return `
-ShareGroupTargetAssignmentMetadataValue: AssignmentEpoch int32 0+; AssignmentTimestamp int64 0+ tag0=0+ ignorable`
+	return "" +
+		"\nShareGroupTargetAssignmentMetadataValue:" +
+		" AssignmentEpoch int32 0+" +
+		"; AssignmentTimestamp int64 0+ tag0=0+ ignorable"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*StreamsGroupCurrentMemberAssignmentKey) SchemaFacts() string {
-	return `
-StreamsGroupCurrentMemberAssignmentKey: GroupId string 0+; MemberId string 0+`
+	return "" +
+		"\nStreamsGroupCurrentMemberAssignmentKey:" +
+		" GroupId string 0+" +
+		"; MemberId string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*StreamsGroupCurrentMemberAssignmentValue) SchemaFacts() string {
-	return `
-StreamsGroupCurrentMemberAssignmentValue: MemberEpoch int32 0+; PreviousMemberEpoch int32 0+; State int8 0+; ActiveTasks []TaskIds 0+; StandbyTasks []TaskIds 0+; WarmupTasks []TaskIds 0+; ActiveTasksPendingRevocation []TaskIds 0+; StandbyTasksPendingRevocation []TaskIds 0+; WarmupTasksPendingRevocation []TaskIds 0+
-TaskIds: SubtopologyId string 0+; Partitions []int32 0+; AssignmentEpochs []int32 0+ null=0+ tag0=0+`
+	return "" +
+		"\nStreamsGroupCurrentMemberAssignmentValue:" +
+		" MemberEpoch int32 0+" +
+		"; PreviousMemberEpoch int32 0+" +
+		"; State int8 0+" +
+		"; ActiveTasks []TaskIds 0+" +
+		"; StandbyTasks []TaskIds 0+" +
+		"; WarmupTasks []TaskIds 0+" +
+		"; ActiveTasksPendingRevocation []TaskIds 0+" +
+		"; StandbyTasksPendingRevocation []TaskIds 0+" +
+		"; WarmupTasksPendingRevocation []TaskIds 0+" +
+
+		"\nTaskIds:" +
+		" SubtopologyId string 0+" +
+		"; Partitions []int32 0+" +
+		"; AssignmentEpochs []int32 0+ null=0+ tag0=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*StreamsGroupMemberMetadataKey) SchemaFacts() string {
-	return `
-StreamsGroupMemberMetadataKey: GroupId string 0+; MemberId string 0+`
+	return "" +
+		"\nStreamsGroupMemberMetadataKey:" +
+		" GroupId string 0+" +
+		"; MemberId string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*StreamsGroupMemberMetadataValue) SchemaFacts() string {
-	return `
-StreamsGroupMemberMetadataValue: InstanceId string 0+ null=0+; RackId string 0+ null=0+; ClientId string 0+; ClientHost string 0+; RebalanceTimeoutMs int32 0+; TopologyEpoch int32 0+; ProcessId string 0+; UserEndpoint Endpoint 0+ null=0+; ClientTags []KeyValue 0+
-Endpoint: Host string 0+; Port uint16 0+
-KeyValue: Key string 0+; Value string 0+`
+	return "" +
+		"\nStreamsGroupMemberMetadataValue:" +
+		" InstanceId string 0+ null=0+" +
+		"; RackId string 0+ null=0+" +
+		"; ClientId string 0+" +
+		"; ClientHost string 0+" +
+		"; RebalanceTimeoutMs int32 0+" +
+		"; TopologyEpoch int32 0+" +
+		"; ProcessId string 0+" +
+		"; UserEndpoint Endpoint 0+ null=0+" +
+		"; ClientTags []KeyValue 0+" +
+
+		"\nEndpoint:" +
+		" Host string 0+" +
+		"; Port uint16 0+" +
+
+		"\nKeyValue:" +
+		" Key string 0+" +
+		"; Value string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*StreamsGroupMetadataKey) SchemaFacts() string {
-	return `
-StreamsGroupMetadataKey: GroupId string 0+`
+	return "" +
+		"\nStreamsGroupMetadataKey:" +
+		" GroupId string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*StreamsGroupMetadataValue) SchemaFacts() string {
-	return `
-StreamsGroupMetadataValue: Epoch int32 0+; MetadataHash int64 0+; ValidatedTopologyEpoch int32 0+ tag0=0+; LastAssignmentConfigs []LastAssignmentConfig 0+ null=0+ tag1=0+; StoredDescriptionTopologyEpoch int32 0+ tag2=0+; FailedDescriptionTopologyEpoch int32 0+ tag3=0+
-LastAssignmentConfig: Key string 0+; Value string 0+`
+	return "" +
+		"\nStreamsGroupMetadataValue:" +
+		" Epoch int32 0+" +
+		"; MetadataHash int64 0+" +
+		"; ValidatedTopologyEpoch int32 0+ tag0=0+" +
+		"; LastAssignmentConfigs []LastAssignmentConfig 0+ null=0+ tag1=0+" +
+		"; StoredDescriptionTopologyEpoch int32 0+ tag2=0+" +
+		"; FailedDescriptionTopologyEpoch int32 0+ tag3=0+" +
+
+		"\nLastAssignmentConfig:" +
+		" Key string 0+" +
+		"; Value string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*StreamsGroupTargetAssignmentMemberKey) SchemaFacts() string {
-	return `
-StreamsGroupTargetAssignmentMemberKey: GroupId string 0+; MemberId string 0+`
+	return "" +
+		"\nStreamsGroupTargetAssignmentMemberKey:" +
+		" GroupId string 0+" +
+		"; MemberId string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*StreamsGroupTargetAssignmentMemberValue) SchemaFacts() string {
-	return `
-StreamsGroupTargetAssignmentMemberValue: ActiveTasks []TaskIds 0+; StandbyTasks []TaskIds 0+; WarmupTasks []TaskIds 0+
-TaskIds: SubtopologyId string 0+; Partitions []int32 0+`
+	return "" +
+		"\nStreamsGroupTargetAssignmentMemberValue:" +
+		" ActiveTasks []TaskIds 0+" +
+		"; StandbyTasks []TaskIds 0+" +
+		"; WarmupTasks []TaskIds 0+" +
+
+		"\nTaskIds:" +
+		" SubtopologyId string 0+" +
+		"; Partitions []int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*StreamsGroupTargetAssignmentMetadataKey) SchemaFacts() string {
-	return `
-StreamsGroupTargetAssignmentMetadataKey: GroupId string 0+`
+	return "" +
+		"\nStreamsGroupTargetAssignmentMetadataKey:" +
+		" GroupId string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*StreamsGroupTargetAssignmentMetadataValue) SchemaFacts() string {
-	return `
-StreamsGroupTargetAssignmentMetadataValue: AssignmentEpoch int32 0+; AssignmentTimestamp int64 0+ tag0=0+ ignorable`
+	return "" +
+		"\nStreamsGroupTargetAssignmentMetadataValue:" +
+		" AssignmentEpoch int32 0+" +
+		"; AssignmentTimestamp int64 0+ tag0=0+ ignorable"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*StreamsGroupTopologyKey) SchemaFacts() string {
-	return `
-StreamsGroupTopologyKey: GroupId string 0+`
+	return "" +
+		"\nStreamsGroupTopologyKey:" +
+		" GroupId string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*StreamsGroupTopologyValue) SchemaFacts() string {
-	return `
-StreamsGroupTopologyValue: Epoch int32 0+; Subtopologies []Subtopology 0+
-Subtopology: SubtopologyId string 0+; SourceTopics []string 0+; SourceTopicRegex []string 0+; StateChangelogTopics []TopicInfo 0+; RepartitionSinkTopics []string 0+; RepartitionSourceTopics []TopicInfo 0+; CopartitionGroups []CopartitionGroup 0+
-CopartitionGroup: SourceTopics []int16 0+; SourceTopicRegex []int16 0+; RepartitionSourceTopics []int16 0+
-TopicConfig: key string 0+; value string 0+
-TopicInfo: Name string 0+; Partitions int32 0+; ReplicationFactor int16 0+; TopicConfigs []TopicConfig 0+`
+	return "" +
+		"\nStreamsGroupTopologyValue:" +
+		" Epoch int32 0+" +
+		"; Subtopologies []Subtopology 0+" +
+
+		"\nSubtopology:" +
+		" SubtopologyId string 0+" +
+		"; SourceTopics []string 0+" +
+		"; SourceTopicRegex []string 0+" +
+		"; StateChangelogTopics []TopicInfo 0+" +
+		"; RepartitionSinkTopics []string 0+" +
+		"; RepartitionSourceTopics []TopicInfo 0+" +
+		"; CopartitionGroups []CopartitionGroup 0+" +
+
+		"\nCopartitionGroup:" +
+		" SourceTopics []int16 0+" +
+		"; SourceTopicRegex []int16 0+" +
+		"; RepartitionSourceTopics []int16 0+" +
+
+		"\nTopicConfig:" +
+		" key string 0+" +
+		"; value string 0+" +
+
+		"\nTopicInfo:" +
+		" Name string 0+" +
+		"; Partitions int32 0+" +
+		"; ReplicationFactor int16 0+" +
+		"; TopicConfigs []TopicConfig 0+"
 }

@@ -15,7 +15,7 @@ import (
 // In the log, the record type 2 precedes the key as an int16.
 //
 //	field  versions  wire type
-//	group  0+        string
+//	Group  0+        string
 type GroupMetadataKey struct {
 	// Group ID, the name that all members of the group share.
 	Group string
@@ -60,7 +60,7 @@ func (m *GroupMetadataKey) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *GroupMetadataKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&groupMetadataKeyInfo, version, m == nil)
@@ -72,11 +72,14 @@ func (m *GroupMetadataKey) DecodeWith(src []byte, version int16, flags kwire.Dec
 	return d.End(src, i, &groupMetadataKeyInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *GroupMetadataKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Group), "group"), m.Group...)
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *GroupMetadataKey) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.ClassicString(b, i, &m.Group, "group")
 	return i

@@ -30,12 +30,12 @@ import (
 // CurrentStateTimestamp; see [NewGroupMetadataValue].
 //
 //	field                  versions  wire type
-//	protocolType           0+        string
-//	generation             0+        int32
-//	protocol               0+        string, nullable
-//	leader                 0+        string, nullable
-//	currentStateTimestamp  2+        int64
-//	members                0+        []MemberMetadata
+//	ProtocolType           0+        string
+//	Generation             0+        int32
+//	Protocol               0+        string, nullable
+//	Leader                 0+        string, nullable
+//	CurrentStateTimestamp  2+        int64
+//	Members                0+        []GroupMetadataValueMemberMetadata
 type GroupMetadataValue struct {
 	// Kind of group, for instance consumer or connect; empty when it has none,
 	// as for a group that only stores offsets.
@@ -60,13 +60,13 @@ type GroupMetadataValue struct {
 	// Time at which the group entered its current state, in milliseconds since
 	// the Unix epoch; -1 when unknown (KIP-211).
 	//
-	// Versions 2+ (omitted in others), default -1.
+	// Versions 2+ (silently omitted in others), default -1.
 	CurrentStateTimestamp int64
 
 	// Members of the group; empty when all have left.
 	Members []GroupMetadataValueMemberMetadata
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // GroupMetadataValueMemberMetadata is an element of
@@ -76,14 +76,14 @@ type GroupMetadataValue struct {
 // elements with [kwire.Add], and see [NewGroupMetadataValueMemberMetadata].
 //
 //	field             versions  wire type
-//	memberId          0+        string
-//	groupInstanceId   3+        string, nullable
-//	clientId          0+        string
-//	clientHost        0+        string
-//	rebalanceTimeout  1+        int32
-//	sessionTimeout    0+        int32
-//	subscription      0+        bytes
-//	assignment        0+        bytes
+//	MemberId          0+        string
+//	GroupInstanceId   3+        string, nullable
+//	ClientId          0+        string
+//	ClientHost        0+        string
+//	RebalanceTimeout  1+        int32
+//	SessionTimeout    0+        int32
+//	Subscription      0+        bytes
+//	Assignment        0+        bytes
 type GroupMetadataValueMemberMetadata struct {
 	// ID that the coordinator gave to the member.
 	MemberId string
@@ -91,7 +91,7 @@ type GroupMetadataValueMemberMetadata struct {
 	// Name that the operator gave to a static member (group.instance.id,
 	// KIP-345); null for a dynamic member.
 	//
-	// Versions 3+ (omitted in others), can be null, default null.
+	// Versions 3+ (silently omitted in others), can be null, default null.
 	GroupInstanceId kwire.NullString
 
 	// Name that the client application gives itself (client.id).
@@ -104,7 +104,7 @@ type GroupMetadataValueMemberMetadata struct {
 	// begins (KIP-62); version 0 does not have it and uses sessionTimeout
 	// instead.
 	//
-	// Versions 1+ (omitted in others), default -1.
+	// Versions 1+ (silently omitted in others), default -1.
 	RebalanceTimeout int32
 
 	// Time in milliseconds without a heartbeat after which the coordinator
@@ -119,7 +119,7 @@ type GroupMetadataValueMemberMetadata struct {
 	// broker; for consumers an encoded ConsumerProtocolAssignment.
 	Assignment []byte
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewGroupMetadataValue returns a GroupMetadataValue with all fields set to
@@ -183,7 +183,7 @@ func (m *GroupMetadataValue) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *GroupMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&groupMetadataValueInfo, version, m == nil)
@@ -209,8 +209,9 @@ func (m *GroupMetadataValueMemberMetadata) SetDefaults() {
 	}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *GroupMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 3 {
+	if version <= 3 { // not flexible
 		b = append(e.ClassicStringLen(b, len(m.ProtocolType), "protocolType"), m.ProtocolType...)
 		b = binary.BigEndian.AppendUint32(b, uint32(m.Generation))
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.Protocol), "protocol"), m.Protocol)
@@ -218,6 +219,7 @@ func (m *GroupMetadataValue) encode(e *codec.Encoder, b []byte, version int16) [
 		if version >= 2 {
 			b = binary.BigEndian.AppendUint64(b, uint64(m.CurrentStateTimestamp))
 		}
+
 		b = codec.AppendClassicLen(b, len(m.Members))
 		if e.Failed() {
 			return b
@@ -245,16 +247,20 @@ func (m *GroupMetadataValue) encode(e *codec.Encoder, b []byte, version int16) [
 				return e.InElement(b, "members", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = append(e.CompactStringLen(b, len(m.ProtocolType), "protocolType"), m.ProtocolType...)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.Generation))
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Protocol), "protocol"), m.Protocol)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Leader), "leader"), m.Leader)
 	b = binary.BigEndian.AppendUint64(b, uint64(m.CurrentStateTimestamp))
+
 	b = codec.AppendCompactLen(b, len(m.Members))
 	if e.Failed() {
 		return b
@@ -265,10 +271,12 @@ func (m *GroupMetadataValue) encode(e *codec.Encoder, b []byte, version int16) [
 		b = e.CompactNullString(b, elem.GroupInstanceId, "groupInstanceId")
 		b = append(e.CompactStringLen(b, len(elem.ClientId), "clientId"), elem.ClientId...)
 		b = append(e.CompactStringLen(b, len(elem.ClientHost), "clientHost"), elem.ClientHost...)
+
 		b = codec.Extend(b, 8)
 		p := b[len(b)-8:]
 		binary.BigEndian.PutUint32(p, uint32(elem.RebalanceTimeout))
 		binary.BigEndian.PutUint32(p[4:], uint32(elem.SessionTimeout))
+
 		b = codec.AppendCompactLen(b, len(elem.Subscription))
 		b = e.Content(b, elem.Subscription)
 		b = codec.AppendCompactLen(b, len(elem.Assignment))
@@ -278,9 +286,12 @@ func (m *GroupMetadataValue) encode(e *codec.Encoder, b []byte, version int16) [
 			return e.InElement(b, "members", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *GroupMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 4)
 	i = d.String(b, i, form, &m.ProtocolType, "protocolType")
@@ -292,12 +303,13 @@ func (m *GroupMetadataValue) decode(d *codec.Decoder, b []byte, i int, version i
 	} else {
 		m.CurrentStateTimestamp = -1
 	}
-	n, i := d.ArrayLen(b, i, form, 15, "members")
+
+	n, i := d.ArrayLen(b, i, form, 15, "members") // 15 is a lower bound on an element's size
 	if n > cap(m.Members) || m.Members == nil {
 		m.Members = make([]GroupMetadataValueMemberMetadata, n)
 	}
 	m.Members = m.Members[:n]
-	if version <= 3 {
+	if version <= 3 { // not flexible
 		for j, list := 0, m.Members; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.MemberId, "memberId")
@@ -308,6 +320,7 @@ func (m *GroupMetadataValue) decode(d *codec.Decoder, b []byte, i int, version i
 			}
 			i = d.ClassicString(b, i, &elem.ClientId, "clientId")
 			i = d.ClassicString(b, i, &elem.ClientHost, "clientHost")
+
 			if version >= 1 {
 				if i < 0 || len(b)-i < 4 {
 					return d.InElement(d.ShortRun(b, i, "rebalanceTimeout:4"), "members", j)
@@ -317,11 +330,13 @@ func (m *GroupMetadataValue) decode(d *codec.Decoder, b []byte, i int, version i
 			} else {
 				elem.RebalanceTimeout = -1
 			}
+
 			if i < 0 || len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "sessionTimeout:4"), "members", j)
 			}
 			elem.SessionTimeout = int32(binary.BigEndian.Uint32(b[i:]))
 			i += 4
+
 			i = d.ClassicBytes(b, i, codec.Classic, &elem.Subscription, "subscription")
 			i = d.ClassicBytes(b, i, codec.Classic, &elem.Assignment, "assignment")
 			codec.DropTags(&elem.UnknownTags)
@@ -336,6 +351,7 @@ func (m *GroupMetadataValue) decode(d *codec.Decoder, b []byte, i int, version i
 			i = d.CompactNullString(b, i, &elem.GroupInstanceId, "groupInstanceId")
 			i = d.CompactString(b, i, &elem.ClientId, "clientId")
 			i = d.CompactString(b, i, &elem.ClientHost, "clientHost")
+
 			if i < 0 || len(b)-i < 8 {
 				return d.InElement(d.ShortRun(b, i, "rebalanceTimeout:4 sessionTimeout:4"), "members", j)
 			}
@@ -343,14 +359,16 @@ func (m *GroupMetadataValue) decode(d *codec.Decoder, b []byte, i int, version i
 			elem.RebalanceTimeout = int32(binary.BigEndian.Uint32(p))
 			elem.SessionTimeout = int32(binary.BigEndian.Uint32(p[4:]))
 			i += 8
+
 			i = d.CompactBytes(b, i, codec.Compact, &elem.Subscription, "subscription")
 			i = d.CompactBytes(b, i, codec.Compact, &elem.Assignment, "assignment")
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "members", j)
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

@@ -19,9 +19,9 @@ import (
 // In the log, the record type 0 precedes the key as an int16.
 //
 //	field      versions  wire type
-//	group      0+        string
-//	topic      0+        string
-//	partition  0+        int32
+//	Group      0+        string
+//	Topic      0+        string
+//	Partition  0+        int32
 type LegacyOffsetCommitKey struct {
 	// Group ID, the name that all members of the group share.
 	Group string
@@ -72,7 +72,7 @@ func (m *LegacyOffsetCommitKey) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *LegacyOffsetCommitKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&legacyOffsetCommitKeyInfo, version, m == nil)
@@ -84,6 +84,7 @@ func (m *LegacyOffsetCommitKey) DecodeWith(src []byte, version int16, flags kwir
 	return d.End(src, i, &legacyOffsetCommitKeyInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *LegacyOffsetCommitKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Group), "group"), m.Group...)
 	b = append(e.ClassicStringLen(b, len(m.Topic), "topic"), m.Topic...)
@@ -91,6 +92,8 @@ func (m *LegacyOffsetCommitKey) encode(e *codec.Encoder, b []byte, version int16
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *LegacyOffsetCommitKey) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.ClassicString(b, i, &m.Group, "group")
 	i = d.ClassicString(b, i, &m.Topic, "topic")

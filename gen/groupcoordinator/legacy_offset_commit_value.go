@@ -15,9 +15,9 @@ import (
 // Holds a committed offset in the oldest format, which brokers still read.
 //
 //	field            versions  wire type
-//	offset           0+        int64
-//	metadata         0+        string
-//	commitTimestamp  0+        int64
+//	Offset           0+        int64
+//	Metadata         0+        string
+//	CommitTimestamp  0+        int64
 type LegacyOffsetCommitValue struct {
 	// Offset of the next record that the group should read from the partition.
 	Offset int64
@@ -69,7 +69,7 @@ func (m *LegacyOffsetCommitValue) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *LegacyOffsetCommitValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&legacyOffsetCommitValueInfo, version, m == nil)
@@ -81,6 +81,7 @@ func (m *LegacyOffsetCommitValue) DecodeWith(src []byte, version int16, flags kw
 	return d.End(src, i, &legacyOffsetCommitValueInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *LegacyOffsetCommitValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint64(b, uint64(m.Offset))
 	b = append(e.ClassicStringLen(b, len(m.Metadata), "metadata"), m.Metadata...)
@@ -88,6 +89,8 @@ func (m *LegacyOffsetCommitValue) encode(e *codec.Encoder, b []byte, version int
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *LegacyOffsetCommitValue) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Offset, i = d.Int64(b, i, "offset")
 	i = d.ClassicString(b, i, &m.Metadata, "metadata")

@@ -27,12 +27,12 @@ import (
 // see [NewOffsetCommitValue].
 //
 //	field            versions  wire type
-//	offset           0+        int64
-//	leaderEpoch      3+        int32
-//	metadata         0+        string
-//	commitTimestamp  0+        int64
-//	expireTimestamp  1         int64
-//	topicId          4+        uuid, tag 0
+//	Offset           0+        int64
+//	LeaderEpoch      3+        int32
+//	Metadata         0+        string
+//	CommitTimestamp  0+        int64
+//	ExpireTimestamp  1         int64
+//	TopicId          4+        uuid, tag 0
 type OffsetCommitValue struct {
 	// Offset of the next record that the group should read from the partition.
 	Offset int64
@@ -40,7 +40,7 @@ type OffsetCommitValue struct {
 	// Epoch of the leader that wrote the record consumed last, to detect
 	// truncation of the log; -1 when unknown (KIP-320).
 	//
-	// Versions 3+ (omitted in others), default -1.
+	// Versions 3+ (silently omitted in others), default -1.
 	LeaderEpoch int32
 
 	// Text that the client stored with the offset for its own use; empty when
@@ -53,16 +53,16 @@ type OffsetCommitValue struct {
 	// Time after which the offset may be deleted, in milliseconds since the
 	// Unix epoch; -1 when the broker's retention time decides.
 	//
-	// Versions 1 (omitted in others), default -1.
+	// Versions 1 (silently omitted in others), default -1.
 	ExpireTimestamp int64
 
 	// UUID of the topic that the offset was committed for; zero when it is not
 	// known.
 	//
-	// Versions 4+ (omitted in others).
+	// Versions 4+ (silently omitted in others).
 	TopicId kwire.UUID
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewOffsetCommitValue returns an OffsetCommitValue with all fields set to
@@ -113,7 +113,7 @@ func (m *OffsetCommitValue) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *OffsetCommitValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&offsetCommitValueInfo, version, m == nil)
@@ -125,8 +125,9 @@ func (m *OffsetCommitValue) DecodeWith(src []byte, version int16, flags kwire.De
 	return d.End(src, i, &offsetCommitValueInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *OffsetCommitValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 3 {
+	if version <= 3 { // not flexible
 		b = binary.BigEndian.AppendUint64(b, uint64(m.Offset))
 		if version >= 3 {
 			b = binary.BigEndian.AppendUint32(b, uint32(m.LeaderEpoch))
@@ -141,33 +142,43 @@ func (m *OffsetCommitValue) encode(e *codec.Encoder, b []byte, version int16) []
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.Extend(b, 12)
 	p := b[len(b)-12:]
 	binary.BigEndian.PutUint64(p, uint64(m.Offset))
 	binary.BigEndian.PutUint32(p[8:], uint32(m.LeaderEpoch))
+
 	b = append(e.CompactStringLen(b, len(m.Metadata), "metadata"), m.Metadata...)
 	b = binary.BigEndian.AppendUint64(b, uint64(m.CommitTimestamp))
+
 	if m.TopicId != (kwire.UUID{}) || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *OffsetCommitValue) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if m.TopicId != (kwire.UUID{}) {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if m.TopicId != (kwire.UUID{}) {
 		b, start = e.BeginTag(b, 0)
 		b = append(b, m.TopicId[:]...)
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *OffsetCommitValue) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 4)
 	m.Offset, i = d.Int64(b, i, "offset")
@@ -186,20 +197,23 @@ func (m *OffsetCommitValue) decode(d *codec.Decoder, b []byte, i int, version in
 	if version <= 3 {
 		m.TopicId = kwire.UUID{}
 	}
+
 	if version <= 3 {
 		m.UnknownTags = kwire.Tags{}
 		return i
 	}
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.TopicId = kwire.UUID{}
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *OffsetCommitValue) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
 	var found [1]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -212,6 +226,7 @@ func (m *OffsetCommitValue) decodeTags(d *codec.Decoder, b []byte, i int, versio
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.TopicId = kwire.UUID{}
 	}

@@ -18,7 +18,7 @@ import (
 //	MemberEpoch          0+        int32
 //	PreviousMemberEpoch  0+        int32
 //	State                0+        int8
-//	AssignedPartitions   0+        []TopicPartitions
+//	AssignedPartitions   0+        []ShareGroupCurrentMemberAssignmentValueTopicPartitions
 type ShareGroupCurrentMemberAssignmentValue struct {
 	// Epoch that the member has reached and must name in its heartbeats.
 	MemberEpoch int32
@@ -35,7 +35,7 @@ type ShareGroupCurrentMemberAssignmentValue struct {
 	// may read them too.
 	AssignedPartitions []ShareGroupCurrentMemberAssignmentValueTopicPartitions
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareGroupCurrentMemberAssignmentValueTopicPartitions is an element of
@@ -52,7 +52,7 @@ type ShareGroupCurrentMemberAssignmentValueTopicPartitions struct {
 	// Numbers of the topic's partitions, counted from 0.
 	Partitions []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewShareGroupCurrentMemberAssignmentValue returns a
@@ -101,7 +101,7 @@ func (m *ShareGroupCurrentMemberAssignmentValue) Decode(src []byte, version int1
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareGroupCurrentMemberAssignmentValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&shareGroupCurrentMemberAssignmentValueInfo, version, m == nil)
@@ -125,40 +125,47 @@ func (m *ShareGroupCurrentMemberAssignmentValueTopicPartitions) SetDefaults() {
 	*m = ShareGroupCurrentMemberAssignmentValueTopicPartitions{}
 }
 
-// shareGroupCurrentMemberAssignmentValueSlabs batches the allocations of nested slices.
+// shareGroupCurrentMemberAssignmentValueSlabs batches the allocations of
+// nested slices. See [codec.Slab].
 type shareGroupCurrentMemberAssignmentValueSlabs struct {
 	int32s codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ShareGroupCurrentMemberAssignmentValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 9)
 	p := b[len(b)-9:]
 	binary.BigEndian.PutUint32(p, uint32(m.MemberEpoch))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.PreviousMemberEpoch))
 	p[8] = byte(m.State)
+
 	b = codec.AppendCompactLen(b, len(m.AssignedPartitions))
 	for j, list := 0, m.AssignedPartitions; j < len(list); j++ {
 		elem := &list[j]
 		b = append(b, elem.TopicId[:]...)
 		b = codec.AppendCompactInt32s(b, elem.Partitions)
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "AssignedPartitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ShareGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareGroupCurrentMemberAssignmentValueSlabs) int {
 	m.MemberEpoch, i = d.Int32(b, i, "MemberEpoch")
 	m.PreviousMemberEpoch, i = d.Int32(b, i, "PreviousMemberEpoch")
 	m.State, i = d.Int8(b, i, "State")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AssignedPartitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AssignedPartitions") // 18 is a lower bound on an element's size
 	if n > cap(m.AssignedPartitions) || m.AssignedPartitions == nil {
 		m.AssignedPartitions = make([]ShareGroupCurrentMemberAssignmentValueTopicPartitions, n)
 	} else if n > len(m.AssignedPartitions) {
-		clear(m.AssignedPartitions[len(m.AssignedPartitions):n])
+		clear(m.AssignedPartitions[len(m.AssignedPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.AssignedPartitions = m.AssignedPartitions[:n]
 	for j, list := 0, m.AssignedPartitions; j < len(list); j++ {
@@ -168,12 +175,14 @@ func (m *ShareGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []by
 		}
 		elem.TopicId = kwire.UUID(b[i:])
 		i += 16
+
 		i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.AssignedPartitions)-j, "Partitions")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "AssignedPartitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

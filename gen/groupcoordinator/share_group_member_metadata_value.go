@@ -36,7 +36,7 @@ type ShareGroupMemberMetadataValue struct {
 	// Topics that the member wants to read, by name.
 	SubscribedTopicNames []string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewShareGroupMemberMetadataValue returns a ShareGroupMemberMetadataValue
@@ -86,7 +86,7 @@ func (m *ShareGroupMemberMetadataValue) Decode(src []byte, version int16) error 
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareGroupMemberMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&shareGroupMemberMetadataValueInfo, version, m == nil)
@@ -98,6 +98,7 @@ func (m *ShareGroupMemberMetadataValue) DecodeWith(src []byte, version int16, fl
 	return d.End(src, i, &shareGroupMemberMetadataValueInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ShareGroupMemberMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.RackId), "RackId"), m.RackId)
 	b = append(e.CompactStringLen(b, len(m.ClientId), "ClientId"), m.ClientId...)
@@ -106,6 +107,8 @@ func (m *ShareGroupMemberMetadataValue) encode(e *codec.Encoder, b []byte, versi
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ShareGroupMemberMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactNullString(b, i, &m.RackId, "RackId")
 	i = d.CompactString(b, i, &m.ClientId, "ClientId")

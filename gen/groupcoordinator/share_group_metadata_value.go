@@ -26,7 +26,7 @@ type ShareGroupMetadataValue struct {
 	// (KIP-1101); if it changes, a new assignment is needed. 0 for no topics.
 	MetadataHash int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewShareGroupMetadataValue returns a ShareGroupMetadataValue with all fields
@@ -68,7 +68,7 @@ func (m *ShareGroupMetadataValue) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareGroupMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&shareGroupMetadataValueInfo, version, m == nil)
@@ -79,14 +79,18 @@ func (m *ShareGroupMetadataValue) DecodeWith(src []byte, version int16, flags kw
 	return d.End(src, i, &shareGroupMetadataValueInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ShareGroupMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
 	p := b[len(b)-12:]
 	binary.BigEndian.PutUint32(p, uint32(m.Epoch))
 	binary.BigEndian.PutUint64(p[4:], uint64(m.MetadataHash))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ShareGroupMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Epoch, i = d.Int32(b, i, "Epoch")
 	m.MetadataHash, i = d.Int64(b, i, "MetadataHash")

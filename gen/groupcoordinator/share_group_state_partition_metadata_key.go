@@ -67,7 +67,7 @@ func (m *ShareGroupStatePartitionMetadataKey) Decode(src []byte, version int16) 
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareGroupStatePartitionMetadataKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&shareGroupStatePartitionMetadataKeyInfo, version, m == nil)
@@ -79,11 +79,14 @@ func (m *ShareGroupStatePartitionMetadataKey) DecodeWith(src []byte, version int
 	return d.End(src, i, &shareGroupStatePartitionMetadataKeyInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ShareGroupStatePartitionMetadataKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ShareGroupStatePartitionMetadataKey) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.ClassicString(b, i, &m.GroupId, "GroupId")
 	return i

@@ -14,9 +14,9 @@ import (
 // deletes delivery state of a share group (KIP-932).
 //
 //	field               versions  wire type
-//	InitializingTopics  0+        []TopicPartitionsInfo
-//	InitializedTopics   0+        []TopicPartitionsInfo
-//	DeletingTopics      0+        []TopicInfo
+//	InitializingTopics  0+        []ShareGroupStatePartitionMetadataValueTopicPartitionsInfo
+//	InitializedTopics   0+        []ShareGroupStatePartitionMetadataValueTopicPartitionsInfo
+//	DeletingTopics      0+        []ShareGroupStatePartitionMetadataValueTopicInfo
 type ShareGroupStatePartitionMetadataValue struct {
 	// Partitions for which the group coordinator has requested a delivery state
 	// that is not yet confirmed, grouped by topic.
@@ -29,7 +29,7 @@ type ShareGroupStatePartitionMetadataValue struct {
 	// Topics that are about to lose their delivery state.
 	DeletingTopics []ShareGroupStatePartitionMetadataValueTopicInfo
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareGroupStatePartitionMetadataValueTopicPartitionsInfo is an element of
@@ -51,7 +51,7 @@ type ShareGroupStatePartitionMetadataValueTopicPartitionsInfo struct {
 	// Numbers of the topic's partitions, counted from 0.
 	Partitions []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareGroupStatePartitionMetadataValueTopicInfo is an element of
@@ -68,7 +68,7 @@ type ShareGroupStatePartitionMetadataValueTopicInfo struct {
 	// Name of the topic with the UUID in TopicId.
 	TopicName string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewShareGroupStatePartitionMetadataValue returns a
@@ -116,7 +116,7 @@ func (m *ShareGroupStatePartitionMetadataValue) Decode(src []byte, version int16
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareGroupStatePartitionMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&shareGroupStatePartitionMetadataValueInfo, version, m == nil)
@@ -153,11 +153,13 @@ func (m *ShareGroupStatePartitionMetadataValueTopicInfo) SetDefaults() {
 	*m = ShareGroupStatePartitionMetadataValueTopicInfo{}
 }
 
-// shareGroupStatePartitionMetadataValueSlabs batches the allocations of nested slices.
+// shareGroupStatePartitionMetadataValueSlabs batches the allocations of nested
+// slices. See [codec.Slab].
 type shareGroupStatePartitionMetadataValueSlabs struct {
 	int32s codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ShareGroupStatePartitionMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.InitializingTopics))
 	for j := range m.InitializingTopics {
@@ -165,12 +167,14 @@ func (m *ShareGroupStatePartitionMetadataValue) encode(e *codec.Encoder, b []byt
 			return e.InElement(b, "InitializingTopics", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.InitializedTopics))
 	for j := range m.InitializedTopics {
 		if b = m.InitializedTopics[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "InitializedTopics", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.DeletingTopics))
 	for j, list := 0, m.DeletingTopics; j < len(list); j++ {
 		elem := &list[j]
@@ -181,15 +185,18 @@ func (m *ShareGroupStatePartitionMetadataValue) encode(e *codec.Encoder, b []byt
 			return e.InElement(b, "DeletingTopics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ShareGroupStatePartitionMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareGroupStatePartitionMetadataValueSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "InitializingTopics")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "InitializingTopics") // 19 is a lower bound on an element's size
 	if n > cap(m.InitializingTopics) || m.InitializingTopics == nil {
 		m.InitializingTopics = make([]ShareGroupStatePartitionMetadataValueTopicPartitionsInfo, n)
 	} else if n > len(m.InitializingTopics) {
-		clear(m.InitializingTopics[len(m.InitializingTopics):n])
+		clear(m.InitializingTopics[len(m.InitializingTopics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.InitializingTopics = m.InitializingTopics[:n]
 	for j := range m.InitializingTopics {
@@ -197,11 +204,12 @@ func (m *ShareGroupStatePartitionMetadataValue) decode(d *codec.Decoder, b []byt
 			return d.InElement(i, "InitializingTopics", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 19, "InitializedTopics")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 19, "InitializedTopics") // 19 is a lower bound on an element's size
 	if n > cap(m.InitializedTopics) || m.InitializedTopics == nil {
 		m.InitializedTopics = make([]ShareGroupStatePartitionMetadataValueTopicPartitionsInfo, n)
 	} else if n > len(m.InitializedTopics) {
-		clear(m.InitializedTopics[len(m.InitializedTopics):n])
+		clear(m.InitializedTopics[len(m.InitializedTopics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.InitializedTopics = m.InitializedTopics[:n]
 	for j := range m.InitializedTopics {
@@ -209,7 +217,8 @@ func (m *ShareGroupStatePartitionMetadataValue) decode(d *codec.Decoder, b []byt
 			return d.InElement(i, "InitializedTopics", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "DeletingTopics")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "DeletingTopics") // 18 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.DeletingTopics) || m.DeletingTopics == nil {
 		m.DeletingTopics = make([]ShareGroupStatePartitionMetadataValueTopicInfo, n)
@@ -222,13 +231,15 @@ func (m *ShareGroupStatePartitionMetadataValue) decode(d *codec.Decoder, b []byt
 		}
 		elem.TopicId = kwire.UUID(b[i:])
 		i += 16
+
 		i = d.CompactString(b, i, &elem.TopicName, "TopicName")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "DeletingTopics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -239,13 +250,14 @@ func (m *ShareGroupStatePartitionMetadataValueTopicPartitionsInfo) encode(e *cod
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ShareGroupStatePartitionMetadataValueTopicPartitionsInfo) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareGroupStatePartitionMetadataValueSlabs, groups int) int {
+func (m *ShareGroupStatePartitionMetadataValueTopicPartitionsInfo) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareGroupStatePartitionMetadataValueSlabs, remaining int) int {
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
+
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
-	i = d.CompactInt32s(b, i, &m.Partitions, &slabs.int32s, groups, "Partitions")
+	i = d.CompactInt32s(b, i, &m.Partitions, &slabs.int32s, remaining, "Partitions")
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -13,13 +13,13 @@ import (
 // Holds the target assignment of a member of a share group (KIP-932).
 //
 //	field            versions  wire type
-//	TopicPartitions  0+        []TopicPartition
+//	TopicPartitions  0+        []ShareGroupTargetAssignmentMemberValueTopicPartition
 type ShareGroupTargetAssignmentMemberValue struct {
 	// Partitions that the member should get, grouped by topic; other members
 	// may get them too.
 	TopicPartitions []ShareGroupTargetAssignmentMemberValueTopicPartition
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareGroupTargetAssignmentMemberValueTopicPartition is an element of
@@ -36,7 +36,7 @@ type ShareGroupTargetAssignmentMemberValueTopicPartition struct {
 	// Numbers of the topic's partitions, counted from 0.
 	Partitions []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewShareGroupTargetAssignmentMemberValue returns a
@@ -84,7 +84,7 @@ func (m *ShareGroupTargetAssignmentMemberValue) Decode(src []byte, version int16
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareGroupTargetAssignmentMemberValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&shareGroupTargetAssignmentMemberValueInfo, version, m == nil)
@@ -108,11 +108,13 @@ func (m *ShareGroupTargetAssignmentMemberValueTopicPartition) SetDefaults() {
 	*m = ShareGroupTargetAssignmentMemberValueTopicPartition{}
 }
 
-// shareGroupTargetAssignmentMemberValueSlabs batches the allocations of nested slices.
+// shareGroupTargetAssignmentMemberValueSlabs batches the allocations of nested
+// slices. See [codec.Slab].
 type shareGroupTargetAssignmentMemberValueSlabs struct {
 	int32s codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ShareGroupTargetAssignmentMemberValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.TopicPartitions))
 	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
@@ -120,20 +122,23 @@ func (m *ShareGroupTargetAssignmentMemberValue) encode(e *codec.Encoder, b []byt
 		b = append(b, elem.TopicId[:]...)
 		b = codec.AppendCompactInt32s(b, elem.Partitions)
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "TopicPartitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ShareGroupTargetAssignmentMemberValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareGroupTargetAssignmentMemberValueSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "TopicPartitions")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "TopicPartitions") // 18 is a lower bound on an element's size
 	if n > cap(m.TopicPartitions) || m.TopicPartitions == nil {
 		m.TopicPartitions = make([]ShareGroupTargetAssignmentMemberValueTopicPartition, n)
 	} else if n > len(m.TopicPartitions) {
-		clear(m.TopicPartitions[len(m.TopicPartitions):n])
+		clear(m.TopicPartitions[len(m.TopicPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.TopicPartitions = m.TopicPartitions[:n]
 	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
@@ -143,12 +148,14 @@ func (m *ShareGroupTargetAssignmentMemberValue) decode(d *codec.Decoder, b []byt
 		}
 		elem.TopicId = kwire.UUID(b[i:])
 		i += 16
+
 		i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.TopicPartitions)-j, "Partitions")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "TopicPartitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

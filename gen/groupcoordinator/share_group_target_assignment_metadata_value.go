@@ -29,7 +29,7 @@ type ShareGroupTargetAssignmentMetadataValue struct {
 	// since the Unix epoch (KIP-1263); 0 in records from before 4.3.
 	AssignmentTimestamp int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewShareGroupTargetAssignmentMetadataValue returns a
@@ -78,7 +78,7 @@ func (m *ShareGroupTargetAssignmentMetadataValue) Decode(src []byte, version int
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareGroupTargetAssignmentMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&shareGroupTargetAssignmentMetadataValueInfo, version, m == nil)
@@ -89,41 +89,52 @@ func (m *ShareGroupTargetAssignmentMetadataValue) DecodeWith(src []byte, version
 	return d.End(src, i, &shareGroupTargetAssignmentMetadataValueInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ShareGroupTargetAssignmentMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.AssignmentEpoch))
+
 	if m.AssignmentTimestamp != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *ShareGroupTargetAssignmentMetadataValue) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if m.AssignmentTimestamp != 0 {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if m.AssignmentTimestamp != 0 {
 		b, start = e.BeginTag(b, 0)
 		b = binary.BigEndian.AppendUint64(b, uint64(m.AssignmentTimestamp))
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ShareGroupTargetAssignmentMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.AssignmentEpoch, i = d.Int32(b, i, "AssignmentEpoch")
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.AssignmentTimestamp = 0
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *ShareGroupTargetAssignmentMetadataValue) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
 	var found [1]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -136,6 +147,7 @@ func (m *ShareGroupTargetAssignmentMetadataValue) decodeTags(d *codec.Decoder, b
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.AssignmentTimestamp = 0
 	}

@@ -19,12 +19,12 @@ import (
 //	MemberEpoch                    0+        int32
 //	PreviousMemberEpoch            0+        int32
 //	State                          0+        int8
-//	ActiveTasks                    0+        []TaskIds
-//	StandbyTasks                   0+        []TaskIds
-//	WarmupTasks                    0+        []TaskIds
-//	ActiveTasksPendingRevocation   0+        []TaskIds
-//	StandbyTasksPendingRevocation  0+        []TaskIds
-//	WarmupTasksPendingRevocation   0+        []TaskIds
+//	ActiveTasks                    0+        []StreamsGroupCurrentMemberAssignmentValueTaskIds
+//	StandbyTasks                   0+        []StreamsGroupCurrentMemberAssignmentValueTaskIds
+//	WarmupTasks                    0+        []StreamsGroupCurrentMemberAssignmentValueTaskIds
+//	ActiveTasksPendingRevocation   0+        []StreamsGroupCurrentMemberAssignmentValueTaskIds
+//	StandbyTasksPendingRevocation  0+        []StreamsGroupCurrentMemberAssignmentValueTaskIds
+//	WarmupTasksPendingRevocation   0+        []StreamsGroupCurrentMemberAssignmentValueTaskIds
 type StreamsGroupCurrentMemberAssignmentValue struct {
 	// Epoch that the member has reached and must name in its heartbeats.
 	MemberEpoch int32
@@ -57,7 +57,7 @@ type StreamsGroupCurrentMemberAssignmentValue struct {
 	// Warm-up tasks that the member must give up, but has not yet confirmed.
 	WarmupTasksPendingRevocation []StreamsGroupCurrentMemberAssignmentValueTaskIds
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupCurrentMemberAssignmentValueTaskIds is an element of
@@ -93,7 +93,7 @@ type StreamsGroupCurrentMemberAssignmentValueTaskIds struct {
 	// Can be null, default empty.
 	AssignmentEpochs []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewStreamsGroupCurrentMemberAssignmentValue returns a
@@ -142,7 +142,7 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) Decode(src []byte, version in
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupCurrentMemberAssignmentValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupCurrentMemberAssignmentValueInfo, version, m == nil)
@@ -173,65 +173,77 @@ func (m *StreamsGroupCurrentMemberAssignmentValueTaskIds) SetDefaults() {
 	}
 }
 
-// streamsGroupCurrentMemberAssignmentValueSlabs batches the allocations of nested slices.
+// streamsGroupCurrentMemberAssignmentValueSlabs batches the allocations of
+// nested slices. See [codec.Slab].
 type streamsGroupCurrentMemberAssignmentValueSlabs struct {
 	int32s codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *StreamsGroupCurrentMemberAssignmentValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 9)
 	p := b[len(b)-9:]
 	binary.BigEndian.PutUint32(p, uint32(m.MemberEpoch))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.PreviousMemberEpoch))
 	p[8] = byte(m.State)
+
 	b = codec.AppendCompactLen(b, len(m.ActiveTasks))
 	for j := range m.ActiveTasks {
 		if b = m.ActiveTasks[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "ActiveTasks", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.StandbyTasks))
 	for j := range m.StandbyTasks {
 		if b = m.StandbyTasks[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "StandbyTasks", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.WarmupTasks))
 	for j := range m.WarmupTasks {
 		if b = m.WarmupTasks[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "WarmupTasks", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.ActiveTasksPendingRevocation))
 	for j := range m.ActiveTasksPendingRevocation {
 		if b = m.ActiveTasksPendingRevocation[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "ActiveTasksPendingRevocation", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.StandbyTasksPendingRevocation))
 	for j := range m.StandbyTasksPendingRevocation {
 		if b = m.StandbyTasksPendingRevocation[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "StandbyTasksPendingRevocation", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.WarmupTasksPendingRevocation))
 	for j := range m.WarmupTasksPendingRevocation {
 		if b = m.WarmupTasksPendingRevocation[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "WarmupTasksPendingRevocation", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupCurrentMemberAssignmentValueSlabs) int {
 	m.MemberEpoch, i = d.Int32(b, i, "MemberEpoch")
 	m.PreviousMemberEpoch, i = d.Int32(b, i, "PreviousMemberEpoch")
 	m.State, i = d.Int8(b, i, "State")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasks")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasks") // 3 is a lower bound on an element's size
 	if n > cap(m.ActiveTasks) || m.ActiveTasks == nil {
 		m.ActiveTasks = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
 	} else if n > len(m.ActiveTasks) {
-		clear(m.ActiveTasks[len(m.ActiveTasks):n])
+		clear(m.ActiveTasks[len(m.ActiveTasks):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.ActiveTasks = m.ActiveTasks[:n]
 	for j := range m.ActiveTasks {
@@ -239,11 +251,12 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []
 			return d.InElement(i, "ActiveTasks", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasks")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasks") // 3 is a lower bound on an element's size
 	if n > cap(m.StandbyTasks) || m.StandbyTasks == nil {
 		m.StandbyTasks = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
 	} else if n > len(m.StandbyTasks) {
-		clear(m.StandbyTasks[len(m.StandbyTasks):n])
+		clear(m.StandbyTasks[len(m.StandbyTasks):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.StandbyTasks = m.StandbyTasks[:n]
 	for j := range m.StandbyTasks {
@@ -251,11 +264,12 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []
 			return d.InElement(i, "StandbyTasks", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasks")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasks") // 3 is a lower bound on an element's size
 	if n > cap(m.WarmupTasks) || m.WarmupTasks == nil {
 		m.WarmupTasks = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
 	} else if n > len(m.WarmupTasks) {
-		clear(m.WarmupTasks[len(m.WarmupTasks):n])
+		clear(m.WarmupTasks[len(m.WarmupTasks):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.WarmupTasks = m.WarmupTasks[:n]
 	for j := range m.WarmupTasks {
@@ -263,11 +277,12 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []
 			return d.InElement(i, "WarmupTasks", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasksPendingRevocation")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasksPendingRevocation") // 3 is a lower bound on an element's size
 	if n > cap(m.ActiveTasksPendingRevocation) || m.ActiveTasksPendingRevocation == nil {
 		m.ActiveTasksPendingRevocation = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
 	} else if n > len(m.ActiveTasksPendingRevocation) {
-		clear(m.ActiveTasksPendingRevocation[len(m.ActiveTasksPendingRevocation):n])
+		clear(m.ActiveTasksPendingRevocation[len(m.ActiveTasksPendingRevocation):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.ActiveTasksPendingRevocation = m.ActiveTasksPendingRevocation[:n]
 	for j := range m.ActiveTasksPendingRevocation {
@@ -275,11 +290,12 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []
 			return d.InElement(i, "ActiveTasksPendingRevocation", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasksPendingRevocation")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasksPendingRevocation") // 3 is a lower bound on an element's size
 	if n > cap(m.StandbyTasksPendingRevocation) || m.StandbyTasksPendingRevocation == nil {
 		m.StandbyTasksPendingRevocation = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
 	} else if n > len(m.StandbyTasksPendingRevocation) {
-		clear(m.StandbyTasksPendingRevocation[len(m.StandbyTasksPendingRevocation):n])
+		clear(m.StandbyTasksPendingRevocation[len(m.StandbyTasksPendingRevocation):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.StandbyTasksPendingRevocation = m.StandbyTasksPendingRevocation[:n]
 	for j := range m.StandbyTasksPendingRevocation {
@@ -287,12 +303,13 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []
 			return d.InElement(i, "StandbyTasksPendingRevocation", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasksPendingRevocation")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasksPendingRevocation") // 3 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.WarmupTasksPendingRevocation) || m.WarmupTasksPendingRevocation == nil {
 		m.WarmupTasksPendingRevocation = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
 	} else if n > len(m.WarmupTasksPendingRevocation) {
-		clear(m.WarmupTasksPendingRevocation[len(m.WarmupTasksPendingRevocation):n])
+		clear(m.WarmupTasksPendingRevocation[len(m.WarmupTasksPendingRevocation):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.WarmupTasksPendingRevocation = m.WarmupTasksPendingRevocation[:n]
 	for j := range m.WarmupTasksPendingRevocation {
@@ -300,58 +317,68 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []
 			return d.InElement(i, "WarmupTasksPendingRevocation", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *StreamsGroupCurrentMemberAssignmentValueTaskIds) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.SubtopologyId), "SubtopologyId"), m.SubtopologyId...)
 	b = codec.AppendCompactInt32s(b, m.Partitions)
+
 	if m.AssignmentEpochs == nil || len(m.AssignmentEpochs) != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *StreamsGroupCurrentMemberAssignmentValueTaskIds) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if m.AssignmentEpochs == nil || len(m.AssignmentEpochs) != 0 {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if m.AssignmentEpochs == nil || len(m.AssignmentEpochs) != 0 {
 		b, start = e.BeginTag(b, 0)
 		b = codec.AppendInts(b, codec.Compact|codec.Nullable, m.AssignmentEpochs)
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
-func (m *StreamsGroupCurrentMemberAssignmentValueTaskIds) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupCurrentMemberAssignmentValueSlabs, groups int) int {
+func (m *StreamsGroupCurrentMemberAssignmentValueTaskIds) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupCurrentMemberAssignmentValueSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
-	i = d.CompactInt32s(b, i, &m.Partitions, &slabs.int32s, 2*groups, "Partitions")
+	i = d.CompactInt32s(b, i, &m.Partitions, &slabs.int32s, 2*remaining, "Partitions")
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.AssignmentEpochs = []int32{}
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
-	return m.decodeTags(d, b, i, version, slabs, groups)
+	return m.decodeTags(d, b, i, version, slabs, remaining)
 }
 
-func (m *StreamsGroupCurrentMemberAssignmentValueTaskIds) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupCurrentMemberAssignmentValueSlabs, groups int) int {
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+func (m *StreamsGroupCurrentMemberAssignmentValueTaskIds) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupCurrentMemberAssignmentValueSlabs, remaining int) int {
 	var found [1]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
 			found[0], i = true, t.Start
-			i = codec.Ints(d, t.Bytes, i, codec.Compact|codec.Nullable, &m.AssignmentEpochs, &slabs.int32s, 2*groups, "AssignmentEpochs")
+			i = codec.Ints(d, t.Bytes, i, codec.Compact|codec.Nullable, &m.AssignmentEpochs, &slabs.int32s, 2*remaining, "AssignmentEpochs")
 			t.Done(i, "AssignmentEpochs")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.AssignmentEpochs = []int32{}
 	}

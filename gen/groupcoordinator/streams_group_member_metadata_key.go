@@ -67,7 +67,7 @@ func (m *StreamsGroupMemberMetadataKey) Decode(src []byte, version int16) error 
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupMemberMetadataKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupMemberMetadataKeyInfo, version, m == nil)
@@ -79,12 +79,15 @@ func (m *StreamsGroupMemberMetadataKey) DecodeWith(src []byte, version int16, fl
 	return d.End(src, i, &streamsGroupMemberMetadataKeyInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *StreamsGroupMemberMetadataKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupMemberMetadataKey) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.ClassicString(b, i, &m.GroupId, "GroupId")
 	i = d.ClassicString(b, i, &m.MemberId, "MemberId")

@@ -26,8 +26,8 @@ import (
 //	RebalanceTimeoutMs  0+        int32
 //	TopologyEpoch       0+        int32
 //	ProcessId           0+        string
-//	UserEndpoint        0+        Endpoint, nullable
-//	ClientTags          0+        []KeyValue
+//	UserEndpoint        0+        StreamsGroupMemberMetadataValueEndpoint, nullable
+//	ClientTags          0+        []StreamsGroupMemberMetadataValueKeyValue
 type StreamsGroupMemberMetadataValue struct {
 	// Name that the operator gave to a static member (group.instance.id,
 	// KIP-345); null for a dynamic member.
@@ -69,7 +69,7 @@ type StreamsGroupMemberMetadataValue struct {
 	// over racks.
 	ClientTags []StreamsGroupMemberMetadataValueKeyValue
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupMemberMetadataValueEndpoint is the type of
@@ -85,7 +85,7 @@ type StreamsGroupMemberMetadataValueEndpoint struct {
 	// TCP port at which the instance answers queries.
 	Port uint16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupMemberMetadataValueKeyValue is an element of
@@ -101,7 +101,7 @@ type StreamsGroupMemberMetadataValueKeyValue struct {
 	// Value of the tag, for instance the name of a zone.
 	Value string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewStreamsGroupMemberMetadataValue returns a StreamsGroupMemberMetadataValue
@@ -162,7 +162,7 @@ func (m *StreamsGroupMemberMetadataValue) Decode(src []byte, version int16) erro
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupMemberMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupMemberMetadataValueInfo, version, m == nil)
@@ -198,21 +198,25 @@ func (m *StreamsGroupMemberMetadataValueKeyValue) SetDefaults() {
 	*m = StreamsGroupMemberMetadataValueKeyValue{}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *StreamsGroupMemberMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.InstanceId), "InstanceId"), m.InstanceId)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.RackId), "RackId"), m.RackId)
 	b = append(e.CompactStringLen(b, len(m.ClientId), "ClientId"), m.ClientId...)
 	b = append(e.CompactStringLen(b, len(m.ClientHost), "ClientHost"), m.ClientHost...)
+
 	b = codec.Extend(b, 8)
 	p := b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.RebalanceTimeoutMs))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.TopologyEpoch))
+
 	b = append(e.CompactStringLen(b, len(m.ProcessId), "ProcessId"), m.ProcessId...)
 	if m.UserEndpoint == nil {
-		b = append(b, 0xff)
-	} else if b = append(b, 1); !e.Failed() {
+		b = append(b, 0xff) // null
+	} else if b = append(b, 1); !e.Failed() { // 1 means not null
 		b = e.InField(m.UserEndpoint.encode(e, b, version), "UserEndpoint")
 	}
+
 	b = codec.AppendCompactLen(b, len(m.ClientTags))
 	if e.Failed() {
 		return b
@@ -226,9 +230,12 @@ func (m *StreamsGroupMemberMetadataValue) encode(e *codec.Encoder, b []byte, ver
 			return e.InElement(b, "ClientTags", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupMemberMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	var present bool
 	i = d.CompactNullString(b, i, &m.InstanceId, "InstanceId")
@@ -246,7 +253,8 @@ func (m *StreamsGroupMemberMetadataValue) decode(d *codec.Decoder, b []byte, i i
 		}
 		i = d.InField(m.UserEndpoint.decode(d, b, i, version), "UserEndpoint")
 	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ClientTags")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ClientTags") // 3 is a lower bound on an element's size
 	if n > cap(m.ClientTags) || m.ClientTags == nil {
 		m.ClientTags = make([]StreamsGroupMemberMetadataValueKeyValue, n)
 	}
@@ -256,11 +264,12 @@ func (m *StreamsGroupMemberMetadataValue) decode(d *codec.Decoder, b []byte, i i
 		i = d.CompactString(b, i, &elem.Key, "Key")
 		i = d.CompactString(b, i, &elem.Value, "Value")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "ClientTags", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 

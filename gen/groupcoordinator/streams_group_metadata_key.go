@@ -60,7 +60,7 @@ func (m *StreamsGroupMetadataKey) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupMetadataKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupMetadataKeyInfo, version, m == nil)
@@ -72,11 +72,14 @@ func (m *StreamsGroupMetadataKey) DecodeWith(src []byte, version int16, flags kw
 	return d.End(src, i, &streamsGroupMetadataKeyInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *StreamsGroupMetadataKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupMetadataKey) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.ClassicString(b, i, &m.GroupId, "GroupId")
 	return i

@@ -23,7 +23,7 @@ import (
 //	Epoch                           0+        int32
 //	MetadataHash                    0+        int64
 //	ValidatedTopologyEpoch          0+        int32, tag 0
-//	LastAssignmentConfigs           0+        []LastAssignmentConfig, nullable, tag 1
+//	LastAssignmentConfigs           0+        []StreamsGroupMetadataValueLastAssignmentConfig, nullable, tag 1
 //	StoredDescriptionTopologyEpoch  0+        int32, tag 2
 //	FailedDescriptionTopologyEpoch  0+        int32, tag 3
 type StreamsGroupMetadataValue struct {
@@ -60,7 +60,7 @@ type StreamsGroupMetadataValue struct {
 	// Default -1.
 	FailedDescriptionTopologyEpoch int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupMetadataValueLastAssignmentConfig is an element of
@@ -76,7 +76,7 @@ type StreamsGroupMetadataValueLastAssignmentConfig struct {
 	// Value of the setting at the last assignment, as text.
 	Value string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewStreamsGroupMetadataValue returns a StreamsGroupMetadataValue with all
@@ -132,7 +132,7 @@ func (m *StreamsGroupMetadataValue) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupMetadataValueInfo, version, m == nil)
@@ -156,17 +156,21 @@ func (m *StreamsGroupMetadataValueLastAssignmentConfig) SetDefaults() {
 	*m = StreamsGroupMetadataValueLastAssignmentConfig{}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *StreamsGroupMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
 	p := b[len(b)-12:]
 	binary.BigEndian.PutUint32(p, uint32(m.Epoch))
 	binary.BigEndian.PutUint64(p[4:], uint64(m.MetadataHash))
+
 	if m.ValidatedTopologyEpoch != -1 || m.LastAssignmentConfigs == nil || len(m.LastAssignmentConfigs) != 0 || m.StoredDescriptionTopologyEpoch != -1 || m.FailedDescriptionTopologyEpoch != -1 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *StreamsGroupMetadataValue) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if m.ValidatedTopologyEpoch != -1 {
@@ -182,6 +186,7 @@ func (m *StreamsGroupMetadataValue) encodeTags(e *codec.Encoder, b []byte, versi
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if m.ValidatedTopologyEpoch != -1 {
 		b, start = e.BeginTag(b, 0)
@@ -211,26 +216,32 @@ func (m *StreamsGroupMetadataValue) encodeTags(e *codec.Encoder, b []byte, versi
 		b = binary.BigEndian.AppendUint32(b, uint32(m.FailedDescriptionTopologyEpoch))
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 4 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 4)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Epoch, i = d.Int32(b, i, "Epoch")
 	m.MetadataHash, i = d.Int64(b, i, "MetadataHash")
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.ValidatedTopologyEpoch = -1
 		m.LastAssignmentConfigs = []StreamsGroupMetadataValueLastAssignmentConfig{}
 		m.StoredDescriptionTopologyEpoch = -1
 		m.FailedDescriptionTopologyEpoch = -1
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *StreamsGroupMetadataValue) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
 	var found [4]bool
 	var n int
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -241,7 +252,7 @@ func (m *StreamsGroupMetadataValue) decodeTags(d *codec.Decoder, b []byte, i int
 			t.Done(i, "ValidatedTopologyEpoch")
 		case 1:
 			found[1], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact|codec.Nullable, 3, "LastAssignmentConfigs")
+			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact|codec.Nullable, 3, "LastAssignmentConfigs") // 3 is a lower bound on an element's size
 			if n < 0 {
 				m.LastAssignmentConfigs = nil
 			} else {
@@ -268,6 +279,7 @@ func (m *StreamsGroupMetadataValue) decodeTags(d *codec.Decoder, b []byte, i int
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.ValidatedTopologyEpoch = -1
 	}

@@ -71,7 +71,7 @@ func (m *StreamsGroupTargetAssignmentMemberKey) Decode(src []byte, version int16
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupTargetAssignmentMemberKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupTargetAssignmentMemberKeyInfo, version, m == nil)
@@ -83,12 +83,15 @@ func (m *StreamsGroupTargetAssignmentMemberKey) DecodeWith(src []byte, version i
 	return d.End(src, i, &streamsGroupTargetAssignmentMemberKeyInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *StreamsGroupTargetAssignmentMemberKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupTargetAssignmentMemberKey) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.ClassicString(b, i, &m.GroupId, "GroupId")
 	i = d.ClassicString(b, i, &m.MemberId, "MemberId")

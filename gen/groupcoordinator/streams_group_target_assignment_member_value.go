@@ -14,9 +14,9 @@ import (
 // all members have followed the assignment (KIP-1071).
 //
 //	field         versions  wire type
-//	ActiveTasks   0+        []TaskIds
-//	StandbyTasks  0+        []TaskIds
-//	WarmupTasks   0+        []TaskIds
+//	ActiveTasks   0+        []StreamsGroupTargetAssignmentMemberValueTaskIds
+//	StandbyTasks  0+        []StreamsGroupTargetAssignmentMemberValueTaskIds
+//	WarmupTasks   0+        []StreamsGroupTargetAssignmentMemberValueTaskIds
 type StreamsGroupTargetAssignmentMemberValue struct {
 	// Tasks that the member should run for the group, grouped by subtopology.
 	ActiveTasks []StreamsGroupTargetAssignmentMemberValueTaskIds
@@ -29,7 +29,7 @@ type StreamsGroupTargetAssignmentMemberValue struct {
 	// grouped by subtopology.
 	WarmupTasks []StreamsGroupTargetAssignmentMemberValueTaskIds
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupTargetAssignmentMemberValueTaskIds is an element of
@@ -48,7 +48,7 @@ type StreamsGroupTargetAssignmentMemberValueTaskIds struct {
 	// Partition numbers, one for each task of the subtopology.
 	Partitions []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewStreamsGroupTargetAssignmentMemberValue returns a
@@ -97,7 +97,7 @@ func (m *StreamsGroupTargetAssignmentMemberValue) Decode(src []byte, version int
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupTargetAssignmentMemberValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupTargetAssignmentMemberValueInfo, version, m == nil)
@@ -122,11 +122,13 @@ func (m *StreamsGroupTargetAssignmentMemberValueTaskIds) SetDefaults() {
 	*m = StreamsGroupTargetAssignmentMemberValueTaskIds{}
 }
 
-// streamsGroupTargetAssignmentMemberValueSlabs batches the allocations of nested slices.
+// streamsGroupTargetAssignmentMemberValueSlabs batches the allocations of
+// nested slices. See [codec.Slab].
 type streamsGroupTargetAssignmentMemberValueSlabs struct {
 	int32s codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *StreamsGroupTargetAssignmentMemberValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.ActiveTasks))
 	for j := range m.ActiveTasks {
@@ -134,27 +136,32 @@ func (m *StreamsGroupTargetAssignmentMemberValue) encode(e *codec.Encoder, b []b
 			return e.InElement(b, "ActiveTasks", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.StandbyTasks))
 	for j := range m.StandbyTasks {
 		if b = m.StandbyTasks[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "StandbyTasks", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.WarmupTasks))
 	for j := range m.WarmupTasks {
 		if b = m.WarmupTasks[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "WarmupTasks", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupTargetAssignmentMemberValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTargetAssignmentMemberValueSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasks")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasks") // 3 is a lower bound on an element's size
 	if n > cap(m.ActiveTasks) || m.ActiveTasks == nil {
 		m.ActiveTasks = make([]StreamsGroupTargetAssignmentMemberValueTaskIds, n)
 	} else if n > len(m.ActiveTasks) {
-		clear(m.ActiveTasks[len(m.ActiveTasks):n])
+		clear(m.ActiveTasks[len(m.ActiveTasks):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.ActiveTasks = m.ActiveTasks[:n]
 	for j := range m.ActiveTasks {
@@ -162,11 +169,12 @@ func (m *StreamsGroupTargetAssignmentMemberValue) decode(d *codec.Decoder, b []b
 			return d.InElement(i, "ActiveTasks", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasks")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasks") // 3 is a lower bound on an element's size
 	if n > cap(m.StandbyTasks) || m.StandbyTasks == nil {
 		m.StandbyTasks = make([]StreamsGroupTargetAssignmentMemberValueTaskIds, n)
 	} else if n > len(m.StandbyTasks) {
-		clear(m.StandbyTasks[len(m.StandbyTasks):n])
+		clear(m.StandbyTasks[len(m.StandbyTasks):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.StandbyTasks = m.StandbyTasks[:n]
 	for j := range m.StandbyTasks {
@@ -174,12 +182,13 @@ func (m *StreamsGroupTargetAssignmentMemberValue) decode(d *codec.Decoder, b []b
 			return d.InElement(i, "StandbyTasks", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasks")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasks") // 3 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.WarmupTasks) || m.WarmupTasks == nil {
 		m.WarmupTasks = make([]StreamsGroupTargetAssignmentMemberValueTaskIds, n)
 	} else if n > len(m.WarmupTasks) {
-		clear(m.WarmupTasks[len(m.WarmupTasks):n])
+		clear(m.WarmupTasks[len(m.WarmupTasks):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.WarmupTasks = m.WarmupTasks[:n]
 	for j := range m.WarmupTasks {
@@ -187,6 +196,7 @@ func (m *StreamsGroupTargetAssignmentMemberValue) decode(d *codec.Decoder, b []b
 			return d.InElement(i, "WarmupTasks", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -196,8 +206,8 @@ func (m *StreamsGroupTargetAssignmentMemberValueTaskIds) encode(e *codec.Encoder
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupTargetAssignmentMemberValueTaskIds) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTargetAssignmentMemberValueSlabs, groups int) int {
+func (m *StreamsGroupTargetAssignmentMemberValueTaskIds) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTargetAssignmentMemberValueSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
-	i = d.CompactInt32s(b, i, &m.Partitions, &slabs.int32s, groups, "Partitions")
+	i = d.CompactInt32s(b, i, &m.Partitions, &slabs.int32s, remaining, "Partitions")
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -17,7 +17,7 @@ import (
 //
 //	field          versions  wire type
 //	Epoch          0+        int32
-//	Subtopologies  0+        []Subtopology
+//	Subtopologies  0+        []StreamsGroupTopologyValueSubtopology
 type StreamsGroupTopologyValue struct {
 	// Number of the topology, raised when the application changes it.
 	Epoch int32
@@ -26,7 +26,7 @@ type StreamsGroupTopologyValue struct {
 	// through topics.
 	Subtopologies []StreamsGroupTopologyValueSubtopology
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupTopologyValueSubtopology is an element of
@@ -36,10 +36,10 @@ type StreamsGroupTopologyValue struct {
 //	SubtopologyId            0+        string
 //	SourceTopics             0+        []string
 //	SourceTopicRegex         0+        []string
-//	StateChangelogTopics     0+        []TopicInfo
+//	StateChangelogTopics     0+        []StreamsGroupTopologyValueTopicInfo
 //	RepartitionSinkTopics    0+        []string
-//	RepartitionSourceTopics  0+        []TopicInfo
-//	CopartitionGroups        0+        []CopartitionGroup
+//	RepartitionSourceTopics  0+        []StreamsGroupTopologyValueTopicInfo
+//	CopartitionGroups        0+        []StreamsGroupTopologyValueCopartitionGroup
 type StreamsGroupTopologyValueSubtopology struct {
 	// ID of the subtopology, unique within the topology.
 	SubtopologyId string
@@ -65,7 +65,7 @@ type StreamsGroupTopologyValueSubtopology struct {
 	// instance because their records are joined.
 	CopartitionGroups []StreamsGroupTopologyValueCopartitionGroup
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupTopologyValueCopartitionGroup is an element of
@@ -88,15 +88,15 @@ type StreamsGroupTopologyValueCopartitionGroup struct {
 	// subtopology, counted from 0.
 	RepartitionSourceTopics []int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupTopologyValueTopicConfig is an element of
 // StreamsGroupTopologyValueTopicInfo.TopicConfigs.
 //
 //	field  versions  wire type
-//	key    0+        string
-//	value  0+        string
+//	Key    0+        string
+//	Value  0+        string
 type StreamsGroupTopologyValueTopicConfig struct {
 	// Name of the topic setting, for instance cleanup.policy.
 	Key string
@@ -104,7 +104,7 @@ type StreamsGroupTopologyValueTopicConfig struct {
 	// Value of the setting for the new topic, as text.
 	Value string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupTopologyValueTopicInfo is an element of
@@ -115,7 +115,7 @@ type StreamsGroupTopologyValueTopicConfig struct {
 //	Name               0+        string
 //	Partitions         0+        int32
 //	ReplicationFactor  0+        int16
-//	TopicConfigs       0+        []TopicConfig
+//	TopicConfigs       0+        []StreamsGroupTopologyValueTopicConfig
 type StreamsGroupTopologyValueTopicInfo struct {
 	// Name of the internal topic, which the coordinator creates when it is
 	// missing.
@@ -131,7 +131,7 @@ type StreamsGroupTopologyValueTopicInfo struct {
 	// Settings for the new topic that differ from the defaults.
 	TopicConfigs []StreamsGroupTopologyValueTopicConfig
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewStreamsGroupTopologyValue returns a StreamsGroupTopologyValue with all
@@ -173,7 +173,7 @@ func (m *StreamsGroupTopologyValue) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupTopologyValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupTopologyValueInfo, version, m == nil)
@@ -229,7 +229,8 @@ func NewStreamsGroupTopologyValueTopicInfo() *StreamsGroupTopologyValueTopicInfo
 // SetDefaults sets all fields to their defaults.
 func (m *StreamsGroupTopologyValueTopicInfo) SetDefaults() { *m = StreamsGroupTopologyValueTopicInfo{} }
 
-// streamsGroupTopologyValueSlabs batches the allocations of nested slices.
+// streamsGroupTopologyValueSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type streamsGroupTopologyValueSlabs struct {
 	int16s                                        codec.Slab[int16]
 	streamsGroupTopologyValueCopartitionGroupList codec.Slab[StreamsGroupTopologyValueCopartitionGroup]
@@ -238,24 +239,30 @@ type streamsGroupTopologyValueSlabs struct {
 	strings                                       codec.Slab[string]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *StreamsGroupTopologyValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.Epoch))
+
 	b = codec.AppendCompactLen(b, len(m.Subtopologies))
 	for j := range m.Subtopologies {
 		if b = m.Subtopologies[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Subtopologies", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupTopologyValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyValueSlabs) int {
 	m.Epoch, i = d.Int32(b, i, "Epoch")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Subtopologies")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Subtopologies") // 8 is a lower bound on an element's size
 	if n > cap(m.Subtopologies) || m.Subtopologies == nil {
 		m.Subtopologies = codec.MakeOuter[StreamsGroupTopologyValueSubtopology](n, &slabs.streamsGroupTopologyValueTopicInfoList)
 	} else if n > len(m.Subtopologies) {
-		clear(m.Subtopologies[len(m.Subtopologies):n])
+		clear(m.Subtopologies[len(m.Subtopologies):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Subtopologies = m.Subtopologies[:n]
 	for j := range m.Subtopologies {
@@ -263,6 +270,7 @@ func (m *StreamsGroupTopologyValue) decode(d *codec.Decoder, b []byte, i int, ve
 			return d.InElement(i, "Subtopologies", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -270,6 +278,7 @@ func (m *StreamsGroupTopologyValueSubtopology) encode(e *codec.Encoder, b []byte
 	b = append(e.CompactStringLen(b, len(m.SubtopologyId), "SubtopologyId"), m.SubtopologyId...)
 	b = e.Strings(b, codec.Compact, m.SourceTopics, "SourceTopics")
 	b = e.Strings(b, codec.Compact, m.SourceTopicRegex, "SourceTopicRegex")
+
 	b = codec.AppendCompactLen(b, len(m.StateChangelogTopics))
 	if e.Failed() {
 		return b
@@ -279,7 +288,9 @@ func (m *StreamsGroupTopologyValueSubtopology) encode(e *codec.Encoder, b []byte
 			return e.InElement(b, "StateChangelogTopics", j)
 		}
 	}
+
 	b = e.Strings(b, codec.Compact, m.RepartitionSinkTopics, "RepartitionSinkTopics")
+
 	b = codec.AppendCompactLen(b, len(m.RepartitionSourceTopics))
 	if e.Failed() {
 		return b
@@ -289,6 +300,7 @@ func (m *StreamsGroupTopologyValueSubtopology) encode(e *codec.Encoder, b []byte
 			return e.InElement(b, "RepartitionSourceTopics", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.CopartitionGroups))
 	for j, list := 0, m.CopartitionGroups; j < len(list); j++ {
 		elem := &list[j]
@@ -296,73 +308,81 @@ func (m *StreamsGroupTopologyValueSubtopology) encode(e *codec.Encoder, b []byte
 		b = codec.AppendInts(b, codec.Compact, elem.SourceTopicRegex)
 		b = codec.AppendInts(b, codec.Compact, elem.RepartitionSourceTopics)
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "CopartitionGroups", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupTopologyValueSubtopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyValueSlabs, groups int) int {
+func (m *StreamsGroupTopologyValueSubtopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyValueSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
-	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 3*groups, "SourceTopics")
-	i = d.Strings(b, i, codec.Compact, &m.SourceTopicRegex, &slabs.strings, 3*groups, "SourceTopicRegex")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "StateChangelogTopics")
+	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 3*remaining, "SourceTopics")
+	i = d.Strings(b, i, codec.Compact, &m.SourceTopicRegex, &slabs.strings, 3*remaining, "SourceTopicRegex")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "StateChangelogTopics") // 9 is a lower bound on an element's size
 	if n > cap(m.StateChangelogTopics) || m.StateChangelogTopics == nil {
-		m.StateChangelogTopics = slabs.streamsGroupTopologyValueTopicInfoList.Make(n, 2*groups, (len(b)-i)/9)
+		m.StateChangelogTopics = slabs.streamsGroupTopologyValueTopicInfoList.Make(n, 2*remaining, (len(b)-i)/9)
 	} else if n > len(m.StateChangelogTopics) {
-		clear(m.StateChangelogTopics[len(m.StateChangelogTopics):n])
+		clear(m.StateChangelogTopics[len(m.StateChangelogTopics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.StateChangelogTopics = m.StateChangelogTopics[:n]
-	stateChangelogTopicsLeft := codec.Groups(groups, len(m.StateChangelogTopics))
+	stateChangelogTopicsLeft := codec.Groups(remaining, len(m.StateChangelogTopics))
 	for j := range m.StateChangelogTopics {
 		if i = m.StateChangelogTopics[j].decode(d, b, i, version, slabs, stateChangelogTopicsLeft-j); i < 0 {
 			return d.InElement(i, "StateChangelogTopics", j)
 		}
 	}
-	i = d.Strings(b, i, codec.Compact, &m.RepartitionSinkTopics, &slabs.strings, 3*groups, "RepartitionSinkTopics")
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "RepartitionSourceTopics")
+
+	i = d.Strings(b, i, codec.Compact, &m.RepartitionSinkTopics, &slabs.strings, 3*remaining, "RepartitionSinkTopics")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "RepartitionSourceTopics") // 9 is a lower bound on an element's size
 	if n > cap(m.RepartitionSourceTopics) || m.RepartitionSourceTopics == nil {
-		m.RepartitionSourceTopics = slabs.streamsGroupTopologyValueTopicInfoList.Make(n, 2*groups, (len(b)-i)/9)
+		m.RepartitionSourceTopics = slabs.streamsGroupTopologyValueTopicInfoList.Make(n, 2*remaining, (len(b)-i)/9)
 	} else if n > len(m.RepartitionSourceTopics) {
-		clear(m.RepartitionSourceTopics[len(m.RepartitionSourceTopics):n])
+		clear(m.RepartitionSourceTopics[len(m.RepartitionSourceTopics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.RepartitionSourceTopics = m.RepartitionSourceTopics[:n]
-	repartitionSourceTopicsLeft := codec.Groups(groups, len(m.RepartitionSourceTopics))
+	repartitionSourceTopicsLeft := codec.Groups(remaining, len(m.RepartitionSourceTopics))
 	for j := range m.RepartitionSourceTopics {
 		if i = m.RepartitionSourceTopics[j].decode(d, b, i, version, slabs, repartitionSourceTopicsLeft-j); i < 0 {
 			return d.InElement(i, "RepartitionSourceTopics", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 4, "CopartitionGroups")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 4, "CopartitionGroups") // 4 is a lower bound on an element's size
 	if n > cap(m.CopartitionGroups) || m.CopartitionGroups == nil {
-		m.CopartitionGroups = slabs.streamsGroupTopologyValueCopartitionGroupList.Make(n, groups, (len(b)-i)/4)
+		m.CopartitionGroups = slabs.streamsGroupTopologyValueCopartitionGroupList.Make(n, remaining, (len(b)-i)/4)
 	} else if n > len(m.CopartitionGroups) {
-		clear(m.CopartitionGroups[len(m.CopartitionGroups):n])
+		clear(m.CopartitionGroups[len(m.CopartitionGroups):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.CopartitionGroups = m.CopartitionGroups[:n]
-	copartitionGroupsLeft := codec.Groups(groups, len(m.CopartitionGroups))
+	copartitionGroupsLeft := codec.Groups(remaining, len(m.CopartitionGroups))
 	for j, list := 0, m.CopartitionGroups; j < len(list); j++ {
 		elem := &list[j]
 		i = codec.Ints(d, b, i, codec.Compact, &elem.SourceTopics, &slabs.int16s, 3*(copartitionGroupsLeft-j), "SourceTopics")
 		i = codec.Ints(d, b, i, codec.Compact, &elem.SourceTopicRegex, &slabs.int16s, 3*(copartitionGroupsLeft-j), "SourceTopicRegex")
 		i = codec.Ints(d, b, i, codec.Compact, &elem.RepartitionSourceTopics, &slabs.int16s, 3*(copartitionGroupsLeft-j), "RepartitionSourceTopics")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "CopartitionGroups", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *StreamsGroupTopologyValueTopicInfo) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.Partitions))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ReplicationFactor))
+
 	b = codec.AppendCompactLen(b, len(m.TopicConfigs))
 	if e.Failed() {
 		return b
@@ -376,11 +396,13 @@ func (m *StreamsGroupTopologyValueTopicInfo) encode(e *codec.Encoder, b []byte, 
 			return e.InElement(b, "TopicConfigs", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupTopologyValueTopicInfo) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyValueSlabs, groups int) int {
+func (m *StreamsGroupTopologyValueTopicInfo) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyValueSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
+
 	if i < 0 || len(b)-i < 6 {
 		return d.ShortRun(b, i, "Partitions:4 ReplicationFactor:2")
 	}
@@ -388,9 +410,10 @@ func (m *StreamsGroupTopologyValueTopicInfo) decode(d *codec.Decoder, b []byte, 
 	m.Partitions = int32(binary.BigEndian.Uint32(p))
 	m.ReplicationFactor = int16(binary.BigEndian.Uint16(p[4:]))
 	i += 6
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "TopicConfigs")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "TopicConfigs") // 3 is a lower bound on an element's size
 	if n > cap(m.TopicConfigs) || m.TopicConfigs == nil {
-		m.TopicConfigs = slabs.streamsGroupTopologyValueTopicConfigList.Make(n, groups, (len(b)-i)/3)
+		m.TopicConfigs = slabs.streamsGroupTopologyValueTopicConfigList.Make(n, remaining, (len(b)-i)/3)
 	}
 	m.TopicConfigs = m.TopicConfigs[:n]
 	for j, list := 0, m.TopicConfigs; j < len(list); j++ {
@@ -398,10 +421,11 @@ func (m *StreamsGroupTopologyValueTopicInfo) decode(d *codec.Decoder, b []byte, 
 		i = d.CompactString(b, i, &elem.Key, "key")
 		i = d.CompactString(b, i, &elem.Value, "value")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "TopicConfigs", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -73,7 +73,7 @@ func (m *AbortedTxn) EncodedSize(version int16) (int, error) { return codec.Enco
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *AbortedTxn) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AbortedTxn) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&abortedTxnInfo, version, m == nil)
@@ -84,6 +84,7 @@ func (m *AbortedTxn) DecodeWith(src []byte, version int16, flags kwire.DecodeFla
 	return d.End(src, i, &abortedTxnInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AbortedTxn) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 32)
 	p := b[len(b)-32:]
@@ -91,9 +92,12 @@ func (m *AbortedTxn) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	binary.BigEndian.PutUint64(p[8:], uint64(m.FirstOffset))
 	binary.BigEndian.PutUint64(p[16:], uint64(m.LastOffset))
 	binary.BigEndian.PutUint64(p[24:], uint64(m.LastStableOffset))
+
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AbortedTxn) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ProducerId, i = d.Int64(b, i, "ProducerId")
 	m.FirstOffset, i = d.Int64(b, i, "FirstOffset")

@@ -47,7 +47,7 @@ type AddOffsetsToTxnRequest struct {
 	// transaction.
 	GroupId string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAddOffsetsToTxnRequest returns an AddOffsetsToTxnRequest with all fields
@@ -71,6 +71,12 @@ func (*AddOffsetsToTxnRequest) Info() kwire.Info { return addOffsetsToTxnRequest
 // SetDefaults sets all fields to their defaults.
 func (m *AddOffsetsToTxnRequest) SetDefaults() { *m = AddOffsetsToTxnRequest{} }
 
+// NewResponse returns the response to this request: an AddOffsetsToTxnResponse
+// with all fields set to their defaults.
+func (*AddOffsetsToTxnRequest) NewResponse() *AddOffsetsToTxnResponse {
+	return NewAddOffsetsToTxnResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AddOffsetsToTxnRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 4 {
@@ -91,7 +97,7 @@ func (m *AddOffsetsToTxnRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AddOffsetsToTxnRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&addOffsetsToTxnRequestInfo, version, m == nil)
@@ -103,28 +109,37 @@ func (m *AddOffsetsToTxnRequest) DecodeWith(src []byte, version int16, flags kwi
 	return d.End(src, i, &addOffsetsToTxnRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AddOffsetsToTxnRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 2 {
+	if version <= 2 { // not flexible
 		b = append(e.ClassicStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
+
 		b = codec.Extend(b, 10)
 		p := b[len(b)-10:]
 		binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
 		binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
+
 		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = append(e.CompactStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
+
 	b = codec.Extend(b, 10)
 	p := b[len(b)-10:]
 	binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
 	binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
+
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AddOffsetsToTxnRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 3)
 	i = d.String(b, i, form, &m.TransactionalId, "TransactionalId")

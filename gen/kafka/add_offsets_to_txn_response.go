@@ -36,7 +36,7 @@ type AddOffsetsToTxnResponse struct {
 	// Error code that applies to the request as a whole; 0 means success.
 	ErrorCode kerror.Code
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAddOffsetsToTxnResponse returns an AddOffsetsToTxnResponse with all
@@ -79,7 +79,7 @@ func (m *AddOffsetsToTxnResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AddOffsetsToTxnResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&addOffsetsToTxnResponseInfo, version, m == nil)
@@ -90,24 +90,31 @@ func (m *AddOffsetsToTxnResponse) DecodeWith(src []byte, version int16, flags kw
 	return d.End(src, i, &addOffsetsToTxnResponseInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AddOffsetsToTxnResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 2 {
+	if version <= 2 { // not flexible
 		b = codec.Extend(b, 6)
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 		binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AddOffsetsToTxnResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 3)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")

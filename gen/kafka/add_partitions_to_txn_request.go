@@ -31,11 +31,11 @@ import (
 // (KIP-890).
 //
 //	field                      versions  wire type
-//	Transactions               4+        []AddPartitionsToTxnTransaction
+//	Transactions               4+        []AddPartitionsToTxnRequestTransaction
 //	V3AndBelowTransactionalId  0-3       string
 //	V3AndBelowProducerId       0-3       int64
 //	V3AndBelowProducerEpoch    0-3       int16
-//	V3AndBelowTopics           0-3       []AddPartitionsToTxnTopic
+//	V3AndBelowTopics           0-3       []AddPartitionsToTxnRequestTopic
 type AddPartitionsToTxnRequest struct {
 	// Transactions to add partitions to or to check, one entry per
 	// transactional ID (KIP-890).
@@ -65,7 +65,7 @@ type AddPartitionsToTxnRequest struct {
 	// Versions 0-3.
 	V3AndBelowTopics []AddPartitionsToTxnRequestTopic
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AddPartitionsToTxnRequestTransaction is an element of
@@ -76,7 +76,7 @@ type AddPartitionsToTxnRequest struct {
 //	ProducerId       4+        int64
 //	ProducerEpoch    4+        int16
 //	VerifyOnly       4+        bool
-//	Topics           4+        []AddPartitionsToTxnTopic
+//	Topics           4+        []AddPartitionsToTxnRequestTopic
 type AddPartitionsToTxnRequestTransaction struct {
 	// Transactional ID of the producer (transactional.id), which names its
 	// transactions across restarts.
@@ -106,7 +106,7 @@ type AddPartitionsToTxnRequestTransaction struct {
 	// Versions 4+.
 	Topics []AddPartitionsToTxnRequestTopic
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AddPartitionsToTxnRequestTopic is an element of
@@ -125,7 +125,7 @@ type AddPartitionsToTxnRequestTopic struct {
 	// Numbers of the selected partitions of this topic.
 	Partitions []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAddPartitionsToTxnRequest returns an AddPartitionsToTxnRequest with all
@@ -149,6 +149,34 @@ func (*AddPartitionsToTxnRequest) Info() kwire.Info { return addPartitionsToTxnR
 // SetDefaults sets all fields to their defaults.
 func (m *AddPartitionsToTxnRequest) SetDefaults() { *m = AddPartitionsToTxnRequest{} }
 
+// FindTransaction returns the first element of Transactions with the given
+// key, or nil if there is none. It uses linear search.
+func (m *AddPartitionsToTxnRequest) FindTransaction(transactionalId string) *AddPartitionsToTxnRequestTransaction {
+	for i := range m.Transactions {
+		if e := &m.Transactions[i]; e.TransactionalId == transactionalId {
+			return e
+		}
+	}
+	return nil
+}
+
+// FindV3AndBelowTopic returns the first element of V3AndBelowTopics with the
+// given key, or nil if there is none. It uses linear search.
+func (m *AddPartitionsToTxnRequest) FindV3AndBelowTopic(name string) *AddPartitionsToTxnRequestTopic {
+	for i := range m.V3AndBelowTopics {
+		if e := &m.V3AndBelowTopics[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
+// NewResponse returns the response to this request: an
+// AddPartitionsToTxnResponse with all fields set to their defaults.
+func (*AddPartitionsToTxnRequest) NewResponse() *AddPartitionsToTxnResponse {
+	return NewAddPartitionsToTxnResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AddPartitionsToTxnRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 5 {
@@ -169,7 +197,7 @@ func (m *AddPartitionsToTxnRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AddPartitionsToTxnRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&addPartitionsToTxnRequestInfo, version, m == nil)
@@ -193,6 +221,17 @@ func (m *AddPartitionsToTxnRequestTransaction) SetDefaults() {
 	*m = AddPartitionsToTxnRequestTransaction{}
 }
 
+// FindTopic returns the first element of Topics with the given key, or nil if
+// there is none. It uses linear search.
+func (m *AddPartitionsToTxnRequestTransaction) FindTopic(name string) *AddPartitionsToTxnRequestTopic {
+	for i := range m.Topics {
+		if e := &m.Topics[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
 // NewAddPartitionsToTxnRequestTopic returns an AddPartitionsToTxnRequestTopic
 // with all fields set to their defaults.
 func NewAddPartitionsToTxnRequestTopic() *AddPartitionsToTxnRequestTopic {
@@ -202,22 +241,26 @@ func NewAddPartitionsToTxnRequestTopic() *AddPartitionsToTxnRequestTopic {
 // SetDefaults sets all fields to their defaults.
 func (m *AddPartitionsToTxnRequestTopic) SetDefaults() { *m = AddPartitionsToTxnRequestTopic{} }
 
-// addPartitionsToTxnRequestSlabs batches the allocations of nested slices.
+// addPartitionsToTxnRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type addPartitionsToTxnRequestSlabs struct {
 	addPartitionsToTxnRequestTopicList codec.Slab[AddPartitionsToTxnRequestTopic]
 	int32s                             codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AddPartitionsToTxnRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 2 {
+	if version <= 2 { // not flexible
 		if len(m.Transactions) != 0 {
 			return e.NotInVersion("Transactions")
 		}
 		b = append(e.ClassicStringLen(b, len(m.V3AndBelowTransactionalId), "V3AndBelowTransactionalId"), m.V3AndBelowTransactionalId...)
+
 		b = codec.Extend(b, 10)
 		p := b[len(b)-10:]
 		binary.BigEndian.PutUint64(p, uint64(m.V3AndBelowProducerId))
 		binary.BigEndian.PutUint16(p[8:], uint16(m.V3AndBelowProducerEpoch))
+
 		b = codec.AppendClassicLen(b, len(m.V3AndBelowTopics))
 		if e.Failed() {
 			return b
@@ -227,11 +270,14 @@ func (m *AddPartitionsToTxnRequest) encode(e *codec.Encoder, b []byte, version i
 				return e.InElement(b, "V3AndBelowTopics", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	if version >= 4 {
 		b = codec.AppendCompactLen(b, len(m.Transactions))
 		for j := range m.Transactions {
@@ -239,6 +285,7 @@ func (m *AddPartitionsToTxnRequest) encode(e *codec.Encoder, b []byte, version i
 				return e.InElement(b, "Transactions", j)
 			}
 		}
+
 		if m.V3AndBelowTransactionalId != "" {
 			return e.NotInVersion("V3AndBelowTransactionalId")
 		}
@@ -256,10 +303,12 @@ func (m *AddPartitionsToTxnRequest) encode(e *codec.Encoder, b []byte, version i
 			return e.NotInVersion("Transactions")
 		}
 		b = append(e.CompactStringLen(b, len(m.V3AndBelowTransactionalId), "V3AndBelowTransactionalId"), m.V3AndBelowTransactionalId...)
+
 		b = codec.Extend(b, 10)
 		p := b[len(b)-10:]
 		binary.BigEndian.PutUint64(p, uint64(m.V3AndBelowProducerId))
 		binary.BigEndian.PutUint16(p[8:], uint16(m.V3AndBelowProducerEpoch))
+
 		b = codec.AppendCompactLen(b, len(m.V3AndBelowTopics))
 		if e.Failed() {
 			return b
@@ -270,18 +319,21 @@ func (m *AddPartitionsToTxnRequest) encode(e *codec.Encoder, b []byte, version i
 			}
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AddPartitionsToTxnRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnRequestSlabs) int {
 	form := codec.FormOf(version >= 3)
 	var n int
 	if version >= 4 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "Transactions")
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "Transactions") // 14 is a lower bound on an element's size
 		if n > cap(m.Transactions) || m.Transactions == nil {
 			m.Transactions = codec.MakeOuter[AddPartitionsToTxnRequestTransaction](n, &slabs.addPartitionsToTxnRequestTopicList)
 		} else if n > len(m.Transactions) {
-			clear(m.Transactions[len(m.Transactions):n])
+			clear(m.Transactions[len(m.Transactions):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.Transactions = m.Transactions[:n]
 		for j := range m.Transactions {
@@ -289,6 +341,7 @@ func (m *AddPartitionsToTxnRequest) decode(d *codec.Decoder, b []byte, i int, ve
 				return d.InElement(i, "Transactions", j)
 			}
 		}
+
 		m.V3AndBelowTransactionalId = ""
 		m.V3AndBelowProducerId = 0
 		m.V3AndBelowProducerEpoch = 0
@@ -298,15 +351,16 @@ func (m *AddPartitionsToTxnRequest) decode(d *codec.Decoder, b []byte, i int, ve
 		i = d.String(b, i, form, &m.V3AndBelowTransactionalId, "V3AndBelowTransactionalId")
 		m.V3AndBelowProducerId, i = d.Int64(b, i, "V3AndBelowProducerId")
 		m.V3AndBelowProducerEpoch, i = d.Int16(b, i, "V3AndBelowProducerEpoch")
-		n, i = d.ArrayLen(b, i, form, 3, "V3AndBelowTopics")
+
+		n, i = d.ArrayLen(b, i, form, 3, "V3AndBelowTopics") // 3 is a lower bound on an element's size
 		d.ExpectTopics(n)
 		if n > cap(m.V3AndBelowTopics) || m.V3AndBelowTopics == nil {
 			m.V3AndBelowTopics = make([]AddPartitionsToTxnRequestTopic, n)
 		} else if n > len(m.V3AndBelowTopics) {
-			clear(m.V3AndBelowTopics[len(m.V3AndBelowTopics):n])
+			clear(m.V3AndBelowTopics[len(m.V3AndBelowTopics):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.V3AndBelowTopics = m.V3AndBelowTopics[:n]
-		if version <= 2 {
+		if version <= 2 { // not flexible
 			for j := range m.V3AndBelowTopics {
 				if i = m.V3AndBelowTopics[j].decodeClassic(d, b, i, version, slabs, len(m.V3AndBelowTopics)-j); i < 0 {
 					return d.InElement(i, "V3AndBelowTopics", j)
@@ -320,16 +374,19 @@ func (m *AddPartitionsToTxnRequest) decode(d *codec.Decoder, b []byte, i int, ve
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
 func (m *AddPartitionsToTxnRequestTransaction) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
+
 	b = codec.Extend(b, 11)
 	p := b[len(b)-11:]
 	binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
 	binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
 	p[10] = codec.BoolByte(m.VerifyOnly)
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -339,11 +396,13 @@ func (m *AddPartitionsToTxnRequestTransaction) encode(e *codec.Encoder, b []byte
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *AddPartitionsToTxnRequestTransaction) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnRequestSlabs, groups int) int {
+func (m *AddPartitionsToTxnRequestTransaction) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TransactionalId, "TransactionalId")
+
 	if i < 0 || len(b)-i < 11 {
 		return d.ShortRun(b, i, "ProducerId:8 ProducerEpoch:2 VerifyOnly:1")
 	}
@@ -352,22 +411,25 @@ func (m *AddPartitionsToTxnRequestTransaction) decode(d *codec.Decoder, b []byte
 	m.ProducerEpoch = int16(binary.BigEndian.Uint16(p[8:]))
 	m.VerifyOnly = p[10] != 0
 	i += 11
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.addPartitionsToTxnRequestTopicList.Make(n, groups, (len(b)-i)/3)
+		m.Topics = slabs.addPartitionsToTxnRequestTopicList.Make(n, remaining, (len(b)-i)/3)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	topicsLeft := codec.Groups(groups, len(m.Topics))
+	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, topicsLeft-j); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 3.
 func (m *AddPartitionsToTxnRequestTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = codec.AppendClassicInt32s(b, m.Partitions)
@@ -377,21 +439,24 @@ func (m *AddPartitionsToTxnRequestTopic) encodeClassic(e *codec.Encoder, b []byt
 	return b
 }
 
-func (m *AddPartitionsToTxnRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnRequestSlabs, groups int) int {
+// decodeClassic is for versions before 3.
+func (m *AddPartitionsToTxnRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
-	i = d.ClassicInt32s(b, i, &m.Partitions, &slabs.int32s, groups, "Partitions")
+	i = d.ClassicInt32s(b, i, &m.Partitions, &slabs.int32s, remaining, "Partitions")
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 3 and later.
 func (m *AddPartitionsToTxnRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = codec.AppendCompactInt32s(b, m.Partitions)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *AddPartitionsToTxnRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnRequestSlabs, groups int) int {
+// decodeFlexible is for version 3 and later.
+func (m *AddPartitionsToTxnRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
-	i = d.CompactInt32s(b, i, &m.Partitions, &slabs.int32s, groups, "Partitions")
+	i = d.CompactInt32s(b, i, &m.Partitions, &slabs.int32s, remaining, "Partitions")
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

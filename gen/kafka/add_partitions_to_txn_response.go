@@ -30,8 +30,8 @@ import (
 //	field                     versions  wire type
 //	ThrottleTimeMs            0+        int32
 //	ErrorCode                 4+        int16
-//	ResultsByTransaction      4+        []AddPartitionsToTxnResult
-//	ResultsByTopicV3AndBelow  0-3       []AddPartitionsToTxnTopicResult
+//	ResultsByTransaction      4+        []AddPartitionsToTxnResponseResult
+//	ResultsByTopicV3AndBelow  0-3       []AddPartitionsToTxnResponseTopicResult
 type AddPartitionsToTxnResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -39,7 +39,7 @@ type AddPartitionsToTxnResponse struct {
 
 	// Error code that applies to the request as a whole; 0 means success.
 	//
-	// Versions 4+ (omitted in others).
+	// Versions 4+ (silently omitted in others).
 	ErrorCode kerror.Code
 
 	// Outcome per transaction, grouped like Transactions in the request
@@ -54,7 +54,7 @@ type AddPartitionsToTxnResponse struct {
 	// Versions 0-3.
 	ResultsByTopicV3AndBelow []AddPartitionsToTxnResponseTopicResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AddPartitionsToTxnResponseResult is an element of
@@ -62,7 +62,7 @@ type AddPartitionsToTxnResponse struct {
 //
 //	field            versions  wire type
 //	TransactionalId  4+        string
-//	TopicResults     4+        []AddPartitionsToTxnTopicResult
+//	TopicResults     4+        []AddPartitionsToTxnResponseTopicResult
 type AddPartitionsToTxnResponseResult struct {
 	// Transactional ID of the producer (transactional.id), which names its
 	// transactions across restarts.
@@ -75,7 +75,7 @@ type AddPartitionsToTxnResponseResult struct {
 	// Versions 4+.
 	TopicResults []AddPartitionsToTxnResponseTopicResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AddPartitionsToTxnResponseTopicResult is an element of
@@ -84,7 +84,7 @@ type AddPartitionsToTxnResponseResult struct {
 //
 //	field               versions  wire type
 //	Name                0+        string
-//	ResultsByPartition  0+        []AddPartitionsToTxnPartitionResult
+//	ResultsByPartition  0+        []AddPartitionsToTxnResponsePartitionResult
 type AddPartitionsToTxnResponseTopicResult struct {
 	// Name of the topic that this entry describes.
 	//
@@ -94,7 +94,7 @@ type AddPartitionsToTxnResponseTopicResult struct {
 	// Outcome for each partition of this topic.
 	ResultsByPartition []AddPartitionsToTxnResponsePartitionResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AddPartitionsToTxnResponsePartitionResult is an element of
@@ -114,7 +114,7 @@ type AddPartitionsToTxnResponsePartitionResult struct {
 	// fail with OPERATION_NOT_ATTEMPTED.
 	PartitionErrorCode kerror.Code
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAddPartitionsToTxnResponse returns an AddPartitionsToTxnResponse with all
@@ -139,6 +139,29 @@ func (*AddPartitionsToTxnResponse) Info() kwire.Info { return addPartitionsToTxn
 // SetDefaults sets all fields to their defaults.
 func (m *AddPartitionsToTxnResponse) SetDefaults() { *m = AddPartitionsToTxnResponse{} }
 
+// FindResultsByTransaction returns the first element of ResultsByTransaction
+// with the given key, or nil if there is none. It uses linear search.
+func (m *AddPartitionsToTxnResponse) FindResultsByTransaction(transactionalId string) *AddPartitionsToTxnResponseResult {
+	for i := range m.ResultsByTransaction {
+		if e := &m.ResultsByTransaction[i]; e.TransactionalId == transactionalId {
+			return e
+		}
+	}
+	return nil
+}
+
+// FindResultsByTopicV3AndBelow returns the first element of
+// ResultsByTopicV3AndBelow with the given key, or nil if there is none. It
+// uses linear search.
+func (m *AddPartitionsToTxnResponse) FindResultsByTopicV3AndBelow(name string) *AddPartitionsToTxnResponseTopicResult {
+	for i := range m.ResultsByTopicV3AndBelow {
+		if e := &m.ResultsByTopicV3AndBelow[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AddPartitionsToTxnResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 5 {
@@ -159,7 +182,7 @@ func (m *AddPartitionsToTxnResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AddPartitionsToTxnResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&addPartitionsToTxnResponseInfo, version, m == nil)
@@ -181,6 +204,17 @@ func NewAddPartitionsToTxnResponseResult() *AddPartitionsToTxnResponseResult {
 // SetDefaults sets all fields to their defaults.
 func (m *AddPartitionsToTxnResponseResult) SetDefaults() { *m = AddPartitionsToTxnResponseResult{} }
 
+// FindTopicResult returns the first element of TopicResults with the given
+// key, or nil if there is none. It uses linear search.
+func (m *AddPartitionsToTxnResponseResult) FindTopicResult(name string) *AddPartitionsToTxnResponseTopicResult {
+	for i := range m.TopicResults {
+		if e := &m.TopicResults[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
 // NewAddPartitionsToTxnResponseTopicResult returns an
 // AddPartitionsToTxnResponseTopicResult with all fields set to their defaults.
 func NewAddPartitionsToTxnResponseTopicResult() *AddPartitionsToTxnResponseTopicResult {
@@ -190,6 +224,17 @@ func NewAddPartitionsToTxnResponseTopicResult() *AddPartitionsToTxnResponseTopic
 // SetDefaults sets all fields to their defaults.
 func (m *AddPartitionsToTxnResponseTopicResult) SetDefaults() {
 	*m = AddPartitionsToTxnResponseTopicResult{}
+}
+
+// FindResultsByPartition returns the first element of ResultsByPartition with
+// the given key, or nil if there is none. It uses linear search.
+func (m *AddPartitionsToTxnResponseTopicResult) FindResultsByPartition(partitionIndex int32) *AddPartitionsToTxnResponsePartitionResult {
+	for i := range m.ResultsByPartition {
+		if e := &m.ResultsByPartition[i]; e.PartitionIndex == partitionIndex {
+			return e
+		}
+	}
+	return nil
 }
 
 // NewAddPartitionsToTxnResponsePartitionResult returns an
@@ -205,17 +250,20 @@ func (m *AddPartitionsToTxnResponsePartitionResult) SetDefaults() {
 }
 
 // addPartitionsToTxnResponseSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type addPartitionsToTxnResponseSlabs struct {
 	addPartitionsToTxnResponsePartitionResultList codec.Slab[AddPartitionsToTxnResponsePartitionResult]
 	addPartitionsToTxnResponseTopicResultList     codec.Slab[AddPartitionsToTxnResponseTopicResult]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AddPartitionsToTxnResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 2 {
+	if version <= 2 { // not flexible
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 		if len(m.ResultsByTransaction) != 0 {
 			return e.NotInVersion("ResultsByTransaction")
 		}
+
 		b = codec.AppendClassicLen(b, len(m.ResultsByTopicV3AndBelow))
 		if e.Failed() {
 			return b
@@ -225,20 +273,26 @@ func (m *AddPartitionsToTxnResponse) encode(e *codec.Encoder, b []byte, version 
 				return e.InElement(b, "ResultsByTopicV3AndBelow", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	if version >= 4 {
 		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+
 		b = codec.AppendCompactLen(b, len(m.ResultsByTransaction))
 		for j := range m.ResultsByTransaction {
 			if b = m.ResultsByTransaction[j].encode(e, b, version); e.Failed() {
 				return e.InElement(b, "ResultsByTransaction", j)
 			}
 		}
+
 		if len(m.ResultsByTopicV3AndBelow) != 0 {
 			return e.NotInVersion("ResultsByTopicV3AndBelow")
 		}
@@ -246,6 +300,7 @@ func (m *AddPartitionsToTxnResponse) encode(e *codec.Encoder, b []byte, version 
 		if len(m.ResultsByTransaction) != 0 {
 			return e.NotInVersion("ResultsByTransaction")
 		}
+
 		b = codec.AppendCompactLen(b, len(m.ResultsByTopicV3AndBelow))
 		if e.Failed() {
 			return b
@@ -256,20 +311,25 @@ func (m *AddPartitionsToTxnResponse) encode(e *codec.Encoder, b []byte, version 
 			}
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AddPartitionsToTxnResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnResponseSlabs) int {
 	form := codec.FormOf(version >= 3)
 	var n int
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
+
 	if version >= 4 {
 		m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "ResultsByTransaction")
+
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "ResultsByTransaction") // 3 is a lower bound on an element's size
 		if n > cap(m.ResultsByTransaction) || m.ResultsByTransaction == nil {
 			m.ResultsByTransaction = codec.MakeOuter[AddPartitionsToTxnResponseResult](n, &slabs.addPartitionsToTxnResponseTopicResultList)
 		} else if n > len(m.ResultsByTransaction) {
-			clear(m.ResultsByTransaction[len(m.ResultsByTransaction):n])
+			clear(m.ResultsByTransaction[len(m.ResultsByTransaction):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.ResultsByTransaction = m.ResultsByTransaction[:n]
 		for j := range m.ResultsByTransaction {
@@ -277,19 +337,21 @@ func (m *AddPartitionsToTxnResponse) decode(d *codec.Decoder, b []byte, i int, v
 				return d.InElement(i, "ResultsByTransaction", j)
 			}
 		}
+
 		m.ResultsByTopicV3AndBelow = nil
 	} else {
 		m.ErrorCode = 0
 		m.ResultsByTransaction = nil
-		n, i = d.ArrayLen(b, i, form, 3, "ResultsByTopicV3AndBelow")
+
+		n, i = d.ArrayLen(b, i, form, 3, "ResultsByTopicV3AndBelow") // 3 is a lower bound on an element's size
 		d.ExpectTopics(n)
 		if n > cap(m.ResultsByTopicV3AndBelow) || m.ResultsByTopicV3AndBelow == nil {
 			m.ResultsByTopicV3AndBelow = codec.MakeOuter[AddPartitionsToTxnResponseTopicResult](n, &slabs.addPartitionsToTxnResponsePartitionResultList)
 		} else if n > len(m.ResultsByTopicV3AndBelow) {
-			clear(m.ResultsByTopicV3AndBelow[len(m.ResultsByTopicV3AndBelow):n])
+			clear(m.ResultsByTopicV3AndBelow[len(m.ResultsByTopicV3AndBelow):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.ResultsByTopicV3AndBelow = m.ResultsByTopicV3AndBelow[:n]
-		if version <= 2 {
+		if version <= 2 { // not flexible
 			for j := range m.ResultsByTopicV3AndBelow {
 				if i = m.ResultsByTopicV3AndBelow[j].decodeClassic(d, b, i, version, slabs, len(m.ResultsByTopicV3AndBelow)-j); i < 0 {
 					return d.InElement(i, "ResultsByTopicV3AndBelow", j)
@@ -303,11 +365,13 @@ func (m *AddPartitionsToTxnResponse) decode(d *codec.Decoder, b []byte, i int, v
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
 func (m *AddPartitionsToTxnResponseResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
+
 	b = codec.AppendCompactLen(b, len(m.TopicResults))
 	if e.Failed() {
 		return b
@@ -317,29 +381,34 @@ func (m *AddPartitionsToTxnResponseResult) encode(e *codec.Encoder, b []byte, ve
 			return e.InElement(b, "TopicResults", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *AddPartitionsToTxnResponseResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnResponseSlabs, groups int) int {
+func (m *AddPartitionsToTxnResponseResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TransactionalId, "TransactionalId")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "TopicResults")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "TopicResults") // 3 is a lower bound on an element's size
 	if n > cap(m.TopicResults) || m.TopicResults == nil {
-		m.TopicResults = slabs.addPartitionsToTxnResponseTopicResultList.Make(n, groups, (len(b)-i)/3)
+		m.TopicResults = slabs.addPartitionsToTxnResponseTopicResultList.Make(n, remaining, (len(b)-i)/3)
 	} else if n > len(m.TopicResults) {
-		clear(m.TopicResults[len(m.TopicResults):n])
+		clear(m.TopicResults[len(m.TopicResults):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.TopicResults = m.TopicResults[:n]
-	topicResultsLeft := codec.Groups(groups, len(m.TopicResults))
+	topicResultsLeft := codec.Groups(remaining, len(m.TopicResults))
 	for j := range m.TopicResults {
 		if i = m.TopicResults[j].decodeFlexible(d, b, i, version, slabs, topicResultsLeft-j); i < 0 {
 			return d.InElement(i, "TopicResults", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 3.
 func (m *AddPartitionsToTxnResponseTopicResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendClassicLen(b, len(m.ResultsByPartition))
 	if e.Failed() {
 		return b
@@ -350,21 +419,25 @@ func (m *AddPartitionsToTxnResponseTopicResult) encodeClassic(e *codec.Encoder, 
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.PartitionErrorCode))
+
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "ResultsByPartition", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *AddPartitionsToTxnResponseTopicResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnResponseSlabs, groups int) int {
+// decodeClassic is for versions before 3.
+func (m *AddPartitionsToTxnResponseTopicResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "ResultsByPartition")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "ResultsByPartition") // 6 is a lower bound on an element's size
 	if n > cap(m.ResultsByPartition) || m.ResultsByPartition == nil {
-		m.ResultsByPartition = slabs.addPartitionsToTxnResponsePartitionResultList.Make(n, groups, (len(b)-i)/6)
+		m.ResultsByPartition = slabs.addPartitionsToTxnResponsePartitionResultList.Make(n, remaining, (len(b)-i)/6)
 	}
 	m.ResultsByPartition = m.ResultsByPartition[:n]
 	for j, list := 0, m.ResultsByPartition; j < len(list); j++ {
@@ -376,14 +449,18 @@ func (m *AddPartitionsToTxnResponseTopicResult) decodeClassic(d *codec.Decoder, 
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 		elem.PartitionErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 		i += 6
+
 		codec.DropTags(&elem.UnknownTags)
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 3 and later.
 func (m *AddPartitionsToTxnResponseTopicResult) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendCompactLen(b, len(m.ResultsByPartition))
 	if e.Failed() {
 		return b
@@ -394,20 +471,24 @@ func (m *AddPartitionsToTxnResponseTopicResult) encodeFlexible(e *codec.Encoder,
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.PartitionErrorCode))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "ResultsByPartition", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *AddPartitionsToTxnResponseTopicResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnResponseSlabs, groups int) int {
+// decodeFlexible is for version 3 and later.
+func (m *AddPartitionsToTxnResponseTopicResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "ResultsByPartition")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "ResultsByPartition") // 7 is a lower bound on an element's size
 	if n > cap(m.ResultsByPartition) || m.ResultsByPartition == nil {
-		m.ResultsByPartition = slabs.addPartitionsToTxnResponsePartitionResultList.Make(n, groups, (len(b)-i)/7)
+		m.ResultsByPartition = slabs.addPartitionsToTxnResponsePartitionResultList.Make(n, remaining, (len(b)-i)/7)
 	}
 	m.ResultsByPartition = m.ResultsByPartition[:n]
 	for j, list := 0, m.ResultsByPartition; j < len(list); j++ {
@@ -419,11 +500,13 @@ func (m *AddPartitionsToTxnResponseTopicResult) decodeFlexible(d *codec.Decoder,
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 		elem.PartitionErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 		i += 6
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "ResultsByPartition", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

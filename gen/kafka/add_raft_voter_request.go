@@ -24,7 +24,7 @@ import (
 //	TimeoutMs         0+        int32
 //	VoterId           0+        int32
 //	VoterDirectoryId  0+        uuid
-//	Listeners         0+        []Listener
+//	Listeners         0+        []AddRaftVoterRequestListener
 //	AckWhenCommitted  1+        bool
 type AddRaftVoterRequest struct {
 	// ID of the cluster that the sender expects, which must be the receiver's
@@ -54,7 +54,7 @@ type AddRaftVoterRequest struct {
 	// Versions 1+, default true.
 	AckWhenCommitted bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AddRaftVoterRequestListener is an element of AddRaftVoterRequest.Listeners.
@@ -75,7 +75,7 @@ type AddRaftVoterRequestListener struct {
 	// TCP port that the node advertises for this listener.
 	Port uint16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAddRaftVoterRequest returns an AddRaftVoterRequest with all fields set to
@@ -108,6 +108,21 @@ func (m *AddRaftVoterRequest) SetDefaults() {
 	}
 }
 
+// FindListener returns the first element of Listeners with the given key, or
+// nil if there is none. It uses linear search.
+func (m *AddRaftVoterRequest) FindListener(name string) *AddRaftVoterRequestListener {
+	for i := range m.Listeners {
+		if e := &m.Listeners[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
+// NewResponse returns the response to this request: an AddRaftVoterResponse
+// with all fields set to their defaults.
+func (*AddRaftVoterRequest) NewResponse() *AddRaftVoterResponse { return NewAddRaftVoterResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AddRaftVoterRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 1 {
@@ -128,7 +143,7 @@ func (m *AddRaftVoterRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AddRaftVoterRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&addRaftVoterRequestInfo, version, m == nil)
@@ -149,13 +164,16 @@ func NewAddRaftVoterRequestListener() *AddRaftVoterRequestListener {
 // SetDefaults sets all fields to their defaults.
 func (m *AddRaftVoterRequestListener) SetDefaults() { *m = AddRaftVoterRequestListener{} }
 
+// encode appends m to b, and records the first error in e.
 func (m *AddRaftVoterRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ClusterId), "ClusterId"), m.ClusterId)
+
 	b = codec.Extend(b, 24)
 	p := b[len(b)-24:]
 	binary.BigEndian.PutUint32(p, uint32(m.TimeoutMs))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.VoterId))
 	copy(p[8:], m.VoterDirectoryId[:])
+
 	b = codec.AppendCompactLen(b, len(m.Listeners))
 	if e.Failed() {
 		return b
@@ -170,6 +188,7 @@ func (m *AddRaftVoterRequest) encode(e *codec.Encoder, b []byte, version int16) 
 			return e.InElement(b, "Listeners", j)
 		}
 	}
+
 	if version >= 1 {
 		b = append(b, codec.BoolByte(m.AckWhenCommitted))
 	} else if !m.AckWhenCommitted {
@@ -178,12 +197,15 @@ func (m *AddRaftVoterRequest) encode(e *codec.Encoder, b []byte, version int16) 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AddRaftVoterRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactNullString(b, i, &m.ClusterId, "ClusterId")
 	m.TimeoutMs, i = d.Int32(b, i, "TimeoutMs")
 	m.VoterId, i = d.Int32(b, i, "VoterId")
 	m.VoterDirectoryId, i = d.UUID(b, i, "VoterDirectoryId")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Listeners")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Listeners") // 5 is a lower bound on an element's size
 	if n > cap(m.Listeners) || m.Listeners == nil {
 		m.Listeners = make([]AddRaftVoterRequestListener, n)
 	}
@@ -192,17 +214,20 @@ func (m *AddRaftVoterRequest) decode(d *codec.Decoder, b []byte, i int, version 
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		i = d.CompactString(b, i, &elem.Host, "Host")
+
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "Port:2"), "Listeners", j)
 		}
 		elem.Port = binary.BigEndian.Uint16(b[i:])
 		i += 2
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Listeners", j)
 		}
 	}
+
 	if version >= 1 {
 		m.AckWhenCommitted, i = d.Bool(b, i, "AckWhenCommitted")
 	} else {

@@ -31,7 +31,7 @@ type AllocateProducerIdsRequest struct {
 	// Default -1.
 	BrokerEpoch int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAllocateProducerIdsRequest returns an AllocateProducerIdsRequest with all
@@ -63,6 +63,12 @@ func (m *AllocateProducerIdsRequest) SetDefaults() {
 	}
 }
 
+// NewResponse returns the response to this request: an
+// AllocateProducerIdsResponse with all fields set to their defaults.
+func (*AllocateProducerIdsRequest) NewResponse() *AllocateProducerIdsResponse {
+	return NewAllocateProducerIdsResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AllocateProducerIdsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -83,7 +89,7 @@ func (m *AllocateProducerIdsRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AllocateProducerIdsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&allocateProducerIdsRequestInfo, version, m == nil)
@@ -94,14 +100,18 @@ func (m *AllocateProducerIdsRequest) DecodeWith(src []byte, version int16, flags
 	return d.End(src, i, &allocateProducerIdsRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AllocateProducerIdsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
 	p := b[len(b)-12:]
 	binary.BigEndian.PutUint32(p, uint32(m.BrokerId))
 	binary.BigEndian.PutUint64(p[4:], uint64(m.BrokerEpoch))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AllocateProducerIdsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.BrokerId, i = d.Int32(b, i, "BrokerId")
 	m.BrokerEpoch, i = d.Int64(b, i, "BrokerEpoch")

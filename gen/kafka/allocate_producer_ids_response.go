@@ -35,7 +35,7 @@ type AllocateProducerIdsResponse struct {
 	// Number of IDs in the block.
 	ProducerIdLen int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAllocateProducerIdsResponse returns an AllocateProducerIdsResponse with
@@ -80,7 +80,7 @@ func (m *AllocateProducerIdsResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AllocateProducerIdsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&allocateProducerIdsResponseInfo, version, m == nil)
@@ -91,6 +91,7 @@ func (m *AllocateProducerIdsResponse) DecodeWith(src []byte, version int16, flag
 	return d.End(src, i, &allocateProducerIdsResponseInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AllocateProducerIdsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 18)
 	p := b[len(b)-18:]
@@ -98,9 +99,12 @@ func (m *AllocateProducerIdsResponse) encode(e *codec.Encoder, b []byte, version
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
 	binary.BigEndian.PutUint64(p[6:], uint64(m.ProducerIdStart))
 	binary.BigEndian.PutUint32(p[14:], uint32(m.ProducerIdLen))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AllocateProducerIdsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")

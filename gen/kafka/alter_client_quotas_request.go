@@ -18,7 +18,7 @@ import (
 // Version 1 switches to flexible encoding (KIP-482).
 //
 //	field         versions  wire type
-//	Entries       0+        []EntryData
+//	Entries       0+        []AlterClientQuotasRequestEntryData
 //	ValidateOnly  0+        bool
 type AlterClientQuotasRequest struct {
 	// Changes to make, one entry per quota entity.
@@ -27,15 +27,15 @@ type AlterClientQuotasRequest struct {
 	// True to check the request without changing anything.
 	ValidateOnly bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterClientQuotasRequestEntryData is an element of
 // AlterClientQuotasRequest.Entries.
 //
 //	field   versions  wire type
-//	Entity  0+        []EntityData
-//	Ops     0+        []OpData
+//	Entity  0+        []AlterClientQuotasRequestEntityData
+//	Ops     0+        []AlterClientQuotasRequestOpData
 type AlterClientQuotasRequestEntryData struct {
 	// Parts that together identify the entity, for instance a user and one of
 	// the user's client IDs.
@@ -44,7 +44,7 @@ type AlterClientQuotasRequestEntryData struct {
 	// Quotas of this entity to set or remove.
 	Ops []AlterClientQuotasRequestOpData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterClientQuotasRequestEntityData is an element of
@@ -66,7 +66,7 @@ type AlterClientQuotasRequestEntityData struct {
 	// Can be null, default "".
 	EntityName kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterClientQuotasRequestOpData is an element of
@@ -88,7 +88,7 @@ type AlterClientQuotasRequestOpData struct {
 	// True to remove the quota; false to set it to Value.
 	Remove bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAlterClientQuotasRequest returns an AlterClientQuotasRequest with all
@@ -112,6 +112,12 @@ func (*AlterClientQuotasRequest) Info() kwire.Info { return alterClientQuotasReq
 // SetDefaults sets all fields to their defaults.
 func (m *AlterClientQuotasRequest) SetDefaults() { *m = AlterClientQuotasRequest{} }
 
+// NewResponse returns the response to this request: an
+// AlterClientQuotasResponse with all fields set to their defaults.
+func (*AlterClientQuotasRequest) NewResponse() *AlterClientQuotasResponse {
+	return NewAlterClientQuotasResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AlterClientQuotasRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 1 {
@@ -132,7 +138,7 @@ func (m *AlterClientQuotasRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterClientQuotasRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&alterClientQuotasRequestInfo, version, m == nil)
@@ -178,46 +184,54 @@ func NewAlterClientQuotasRequestOpData() *AlterClientQuotasRequestOpData {
 // SetDefaults sets all fields to their defaults.
 func (m *AlterClientQuotasRequestOpData) SetDefaults() { *m = AlterClientQuotasRequestOpData{} }
 
-// alterClientQuotasRequestSlabs batches the allocations of nested slices.
+// alterClientQuotasRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type alterClientQuotasRequestSlabs struct {
 	alterClientQuotasRequestEntityDataList codec.Slab[AlterClientQuotasRequestEntityData]
 	alterClientQuotasRequestOpDataList     codec.Slab[AlterClientQuotasRequestOpData]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AlterClientQuotasRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version == 0 {
+	if version == 0 { // not flexible
 		b = codec.AppendClassicLen(b, len(m.Entries))
 		for j := range m.Entries {
 			if b = m.Entries[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Entries", j)
 			}
 		}
+
 		b = append(b, codec.BoolByte(m.ValidateOnly))
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.AppendCompactLen(b, len(m.Entries))
 	for j := range m.Entries {
 		if b = m.Entries[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Entries", j)
 		}
 	}
+
 	b = append(b, codec.BoolByte(m.ValidateOnly))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AlterClientQuotasRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterClientQuotasRequestSlabs) int {
 	form := codec.FormOf(version >= 1)
-	n, i := d.ArrayLen(b, i, form, 3, "Entries")
+	n, i := d.ArrayLen(b, i, form, 3, "Entries") // 3 is a lower bound on an element's size
 	if n > cap(m.Entries) || m.Entries == nil {
 		m.Entries = codec.MakeOuter[AlterClientQuotasRequestEntryData](n, &slabs.alterClientQuotasRequestEntityDataList)
 	} else if n > len(m.Entries) {
-		clear(m.Entries[len(m.Entries):n])
+		clear(m.Entries[len(m.Entries):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Entries = m.Entries[:n]
-	if version == 0 {
+	if version == 0 { // not flexible
 		for j := range m.Entries {
 			if i = m.Entries[j].decodeClassic(d, b, i, version, slabs, len(m.Entries)-j); i < 0 {
 				return d.InElement(i, "Entries", j)
@@ -230,10 +244,12 @@ func (m *AlterClientQuotasRequest) decode(d *codec.Decoder, b []byte, i int, ver
 			}
 		}
 	}
+
 	m.ValidateOnly, i = d.Bool(b, i, "ValidateOnly")
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 1.
 func (m *AlterClientQuotasRequestEntryData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendClassicLen(b, len(m.Entity))
 	for j, list := 0, m.Entity; j < len(list); j++ {
@@ -247,14 +263,17 @@ func (m *AlterClientQuotasRequestEntryData) encodeClassic(e *codec.Encoder, b []
 			return e.InElement(b, "Entity", j)
 		}
 	}
+
 	b = codec.AppendClassicLen(b, len(m.Ops))
 	for j, list := 0, m.Ops; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.ClassicStringLen(b, len(elem.Key), "Key"), elem.Key...)
+
 		b = codec.Extend(b, 9)
 		p := b[len(b)-9:]
 		binary.BigEndian.PutUint64(p, math.Float64bits(elem.Value))
 		p[8] = codec.BoolByte(elem.Remove)
+
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Ops", j)
 		}
@@ -262,16 +281,18 @@ func (m *AlterClientQuotasRequestEntryData) encodeClassic(e *codec.Encoder, b []
 			return e.InElement(b, "Ops", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *AlterClientQuotasRequestEntryData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *alterClientQuotasRequestSlabs, groups int) int {
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Entity")
+// decodeClassic is for versions before 1.
+func (m *AlterClientQuotasRequestEntryData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *alterClientQuotasRequestSlabs, remaining int) int {
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Entity") // 4 is a lower bound on an element's size
 	if n > cap(m.Entity) || m.Entity == nil {
-		m.Entity = slabs.alterClientQuotasRequestEntityDataList.Make(n, groups, (len(b)-i)/4)
+		m.Entity = slabs.alterClientQuotasRequestEntityDataList.Make(n, remaining, (len(b)-i)/4)
 	}
 	m.Entity = m.Entity[:n]
 	for j, list := 0, m.Entity; j < len(list); j++ {
@@ -283,14 +304,16 @@ func (m *AlterClientQuotasRequestEntryData) decodeClassic(d *codec.Decoder, b []
 			return d.InElement(i, "Entity", j)
 		}
 	}
-	n, i = d.ClassicArrayLen(b, i, codec.Classic, 11, "Ops")
+
+	n, i = d.ClassicArrayLen(b, i, codec.Classic, 11, "Ops") // 11 is a lower bound on an element's size
 	if n > cap(m.Ops) || m.Ops == nil {
-		m.Ops = slabs.alterClientQuotasRequestOpDataList.Make(n, groups, (len(b)-i)/11)
+		m.Ops = slabs.alterClientQuotasRequestOpDataList.Make(n, remaining, (len(b)-i)/11)
 	}
 	m.Ops = m.Ops[:n]
 	for j, list := 0, m.Ops; j < len(list); j++ {
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.Key, "Key")
+
 		if i < 0 || len(b)-i < 9 {
 			return d.InElement(d.ShortRun(b, i, "Value:8 Remove:1"), "Ops", j)
 		}
@@ -298,12 +321,15 @@ func (m *AlterClientQuotasRequestEntryData) decodeClassic(d *codec.Decoder, b []
 		elem.Value = math.Float64frombits(binary.BigEndian.Uint64(p))
 		elem.Remove = p[8] != 0
 		i += 9
+
 		codec.DropTags(&elem.UnknownTags)
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 1 and later.
 func (m *AlterClientQuotasRequestEntryData) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Entity))
 	for j, list := 0, m.Entity; j < len(list); j++ {
@@ -315,26 +341,31 @@ func (m *AlterClientQuotasRequestEntryData) encodeFlexible(e *codec.Encoder, b [
 			return e.InElement(b, "Entity", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Ops))
 	for j, list := 0, m.Ops; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Key), "Key"), elem.Key...)
+
 		b = codec.Extend(b, 9)
 		p := b[len(b)-9:]
 		binary.BigEndian.PutUint64(p, math.Float64bits(elem.Value))
 		p[8] = codec.BoolByte(elem.Remove)
+
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Ops", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *AlterClientQuotasRequestEntryData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *alterClientQuotasRequestSlabs, groups int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Entity")
+// decodeFlexible is for version 1 and later.
+func (m *AlterClientQuotasRequestEntryData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *alterClientQuotasRequestSlabs, remaining int) int {
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Entity") // 3 is a lower bound on an element's size
 	if n > cap(m.Entity) || m.Entity == nil {
-		m.Entity = slabs.alterClientQuotasRequestEntityDataList.Make(n, groups, (len(b)-i)/3)
+		m.Entity = slabs.alterClientQuotasRequestEntityDataList.Make(n, remaining, (len(b)-i)/3)
 	}
 	m.Entity = m.Entity[:n]
 	for j, list := 0, m.Entity; j < len(list); j++ {
@@ -342,19 +373,21 @@ func (m *AlterClientQuotasRequestEntryData) decodeFlexible(d *codec.Decoder, b [
 		i = d.CompactString(b, i, &elem.EntityType, "EntityType")
 		i = d.CompactNullString(b, i, &elem.EntityName, "EntityName")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Entity", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 11, "Ops")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 11, "Ops") // 11 is a lower bound on an element's size
 	if n > cap(m.Ops) || m.Ops == nil {
-		m.Ops = slabs.alterClientQuotasRequestOpDataList.Make(n, groups, (len(b)-i)/11)
+		m.Ops = slabs.alterClientQuotasRequestOpDataList.Make(n, remaining, (len(b)-i)/11)
 	}
 	m.Ops = m.Ops[:n]
 	for j, list := 0, m.Ops; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Key, "Key")
+
 		if i < 0 || len(b)-i < 9 {
 			return d.InElement(d.ShortRun(b, i, "Value:8 Remove:1"), "Ops", j)
 		}
@@ -362,11 +395,13 @@ func (m *AlterClientQuotasRequestEntryData) decodeFlexible(d *codec.Decoder, b [
 		elem.Value = math.Float64frombits(binary.BigEndian.Uint64(p))
 		elem.Remove = p[8] != 0
 		i += 9
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Ops", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -19,7 +19,7 @@ import (
 //
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
-//	Entries         0+        []EntryData
+//	Entries         0+        []AlterClientQuotasResponseEntryData
 type AlterClientQuotasResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -28,7 +28,7 @@ type AlterClientQuotasResponse struct {
 	// Outcome of the change, one entry per quota entity.
 	Entries []AlterClientQuotasResponseEntryData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterClientQuotasResponseEntryData is an element of
@@ -40,7 +40,7 @@ type AlterClientQuotasResponse struct {
 //	field         versions  wire type
 //	ErrorCode     0+        int16
 //	ErrorMessage  0+        string, nullable
-//	Entity        0+        []EntityData
+//	Entity        0+        []AlterClientQuotasResponseEntityData
 type AlterClientQuotasResponseEntryData struct {
 	// Error code for this entity; 0 means that its quotas are changed.
 	ErrorCode kerror.Code
@@ -54,7 +54,7 @@ type AlterClientQuotasResponseEntryData struct {
 	// Parts that together identify the entity, copied from the request.
 	Entity []AlterClientQuotasResponseEntityData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterClientQuotasResponseEntityData is an element of
@@ -76,7 +76,7 @@ type AlterClientQuotasResponseEntityData struct {
 	// Can be null, default "".
 	EntityName kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAlterClientQuotasResponse returns an AlterClientQuotasResponse with all
@@ -119,7 +119,7 @@ func (m *AlterClientQuotasResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterClientQuotasResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&alterClientQuotasResponseInfo, version, m == nil)
@@ -162,46 +162,57 @@ func (m *AlterClientQuotasResponseEntityData) SetDefaults() {
 	}
 }
 
-// alterClientQuotasResponseSlabs batches the allocations of nested slices.
+// alterClientQuotasResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type alterClientQuotasResponseSlabs struct {
 	alterClientQuotasResponseEntityDataList codec.Slab[AlterClientQuotasResponseEntityData]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AlterClientQuotasResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version == 0 {
+	if version == 0 { // not flexible
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 		b = codec.AppendClassicLen(b, len(m.Entries))
 		for j := range m.Entries {
 			if b = m.Entries[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Entries", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.Entries))
 	for j := range m.Entries {
 		if b = m.Entries[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Entries", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AlterClientQuotasResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterClientQuotasResponseSlabs) int {
 	form := codec.FormOf(version >= 1)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.ArrayLen(b, i, form, 5, "Entries")
+
+	n, i := d.ArrayLen(b, i, form, 5, "Entries") // 5 is a lower bound on an element's size
 	if n > cap(m.Entries) || m.Entries == nil {
 		m.Entries = codec.MakeOuter[AlterClientQuotasResponseEntryData](n, &slabs.alterClientQuotasResponseEntityDataList)
 	} else if n > len(m.Entries) {
-		clear(m.Entries[len(m.Entries):n])
+		clear(m.Entries[len(m.Entries):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Entries = m.Entries[:n]
-	if version == 0 {
+	if version == 0 { // not flexible
 		for j := range m.Entries {
 			if i = m.Entries[j].decodeClassic(d, b, i, version, slabs, len(m.Entries)-j); i < 0 {
 				return d.InElement(i, "Entries", j)
@@ -214,12 +225,15 @@ func (m *AlterClientQuotasResponse) decode(d *codec.Decoder, b []byte, i int, ve
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 1.
 func (m *AlterClientQuotasResponseEntryData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+
 	b = codec.AppendClassicLen(b, len(m.Entity))
 	if e.Failed() {
 		return b
@@ -235,22 +249,26 @@ func (m *AlterClientQuotasResponseEntryData) encodeClassic(e *codec.Encoder, b [
 			return e.InElement(b, "Entity", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *AlterClientQuotasResponseEntryData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *alterClientQuotasResponseSlabs, groups int) int {
+// decodeClassic is for versions before 1.
+func (m *AlterClientQuotasResponseEntryData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *alterClientQuotasResponseSlabs, remaining int) int {
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 	i += 2
+
 	i = d.ClassicNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Entity")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Entity") // 4 is a lower bound on an element's size
 	if n > cap(m.Entity) || m.Entity == nil {
-		m.Entity = slabs.alterClientQuotasResponseEntityDataList.Make(n, groups, (len(b)-i)/4)
+		m.Entity = slabs.alterClientQuotasResponseEntityDataList.Make(n, remaining, (len(b)-i)/4)
 	}
 	m.Entity = m.Entity[:n]
 	for j, list := 0, m.Entity; j < len(list); j++ {
@@ -262,13 +280,16 @@ func (m *AlterClientQuotasResponseEntryData) decodeClassic(d *codec.Decoder, b [
 			return d.InElement(i, "Entity", j)
 		}
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 1 and later.
 func (m *AlterClientQuotasResponseEntryData) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+
 	b = codec.AppendCompactLen(b, len(m.Entity))
 	if e.Failed() {
 		return b
@@ -282,19 +303,23 @@ func (m *AlterClientQuotasResponseEntryData) encodeFlexible(e *codec.Encoder, b 
 			return e.InElement(b, "Entity", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *AlterClientQuotasResponseEntryData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *alterClientQuotasResponseSlabs, groups int) int {
+// decodeFlexible is for version 1 and later.
+func (m *AlterClientQuotasResponseEntryData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *alterClientQuotasResponseSlabs, remaining int) int {
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 	i += 2
+
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Entity")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Entity") // 3 is a lower bound on an element's size
 	if n > cap(m.Entity) || m.Entity == nil {
-		m.Entity = slabs.alterClientQuotasResponseEntityDataList.Make(n, groups, (len(b)-i)/3)
+		m.Entity = slabs.alterClientQuotasResponseEntityDataList.Make(n, remaining, (len(b)-i)/3)
 	}
 	m.Entity = m.Entity[:n]
 	for j, list := 0, m.Entity; j < len(list); j++ {
@@ -302,10 +327,11 @@ func (m *AlterClientQuotasResponseEntryData) decodeFlexible(d *codec.Decoder, b 
 		i = d.CompactString(b, i, &elem.EntityType, "EntityType")
 		i = d.CompactNullString(b, i, &elem.EntityName, "EntityName")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Entity", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -19,7 +19,7 @@ import (
 // Version 2 switches to flexible encoding (KIP-482).
 //
 //	field         versions  wire type
-//	Resources     0+        []AlterConfigsResource
+//	Resources     0+        []AlterConfigsRequestResource
 //	ValidateOnly  0+        bool
 type AlterConfigsRequest struct {
 	// Resources to reconfigure, one entry per resource.
@@ -28,7 +28,7 @@ type AlterConfigsRequest struct {
 	// True to check the request without changing anything.
 	ValidateOnly bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterConfigsRequestResource is an element of AlterConfigsRequest.Resources.
@@ -36,7 +36,7 @@ type AlterConfigsRequest struct {
 //	field         versions  wire type
 //	ResourceType  0+        int8
 //	ResourceName  0+        string
-//	Configs       0+        []AlterableConfig
+//	Configs       0+        []AlterConfigsRequestAlterableConfig
 type AlterConfigsRequestResource struct {
 	// Kind of resource: 2 topic, 4 broker, 16 client metrics, 32 group. Broker
 	// loggers (8) are rejected; use IncrementalAlterConfigs for them.
@@ -52,9 +52,11 @@ type AlterConfigsRequestResource struct {
 
 	// All settings of the resource that should differ from the defaults. All
 	// other settings are reset.
+	//
+	// List every setting to keep, or use IncrementalAlterConfigs.
 	Configs []AlterConfigsRequestAlterableConfig
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterConfigsRequestAlterableConfig is an element of
@@ -77,7 +79,7 @@ type AlterConfigsRequestAlterableConfig struct {
 	// Can be null, default "".
 	Value kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAlterConfigsRequest returns an AlterConfigsRequest with all fields set to
@@ -101,6 +103,21 @@ func (*AlterConfigsRequest) Info() kwire.Info { return alterConfigsRequestInfo }
 // SetDefaults sets all fields to their defaults.
 func (m *AlterConfigsRequest) SetDefaults() { *m = AlterConfigsRequest{} }
 
+// FindResource returns the first element of Resources with the given key, or
+// nil if there is none. It uses linear search.
+func (m *AlterConfigsRequest) FindResource(resourceType int8, resourceName string) *AlterConfigsRequestResource {
+	for i := range m.Resources {
+		if e := &m.Resources[i]; e.ResourceType == resourceType && e.ResourceName == resourceName {
+			return e
+		}
+	}
+	return nil
+}
+
+// NewResponse returns the response to this request: an AlterConfigsResponse
+// with all fields set to their defaults.
+func (*AlterConfigsRequest) NewResponse() *AlterConfigsResponse { return NewAlterConfigsResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AlterConfigsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 2 {
@@ -121,7 +138,7 @@ func (m *AlterConfigsRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterConfigsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&alterConfigsRequestInfo, version, m == nil)
@@ -143,6 +160,17 @@ func NewAlterConfigsRequestResource() *AlterConfigsRequestResource {
 // SetDefaults sets all fields to their defaults.
 func (m *AlterConfigsRequestResource) SetDefaults() { *m = AlterConfigsRequestResource{} }
 
+// FindConfig returns the first element of Configs with the given key, or nil
+// if there is none. It uses linear search.
+func (m *AlterConfigsRequestResource) FindConfig(name string) *AlterConfigsRequestAlterableConfig {
+	for i := range m.Configs {
+		if e := &m.Configs[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
 // NewAlterConfigsRequestAlterableConfig returns an
 // AlterConfigsRequestAlterableConfig with all fields set to their defaults.
 func NewAlterConfigsRequestAlterableConfig() *AlterConfigsRequestAlterableConfig {
@@ -158,45 +186,53 @@ func (m *AlterConfigsRequestAlterableConfig) SetDefaults() {
 	}
 }
 
-// alterConfigsRequestSlabs batches the allocations of nested slices.
+// alterConfigsRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type alterConfigsRequestSlabs struct {
 	alterConfigsRequestAlterableConfigList codec.Slab[AlterConfigsRequestAlterableConfig]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AlterConfigsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = codec.AppendClassicLen(b, len(m.Resources))
 		for j := range m.Resources {
 			if b = m.Resources[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Resources", j)
 			}
 		}
+
 		b = append(b, codec.BoolByte(m.ValidateOnly))
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.AppendCompactLen(b, len(m.Resources))
 	for j := range m.Resources {
 		if b = m.Resources[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Resources", j)
 		}
 	}
+
 	b = append(b, codec.BoolByte(m.ValidateOnly))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AlterConfigsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterConfigsRequestSlabs) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form, 4, "Resources")
+	n, i := d.ArrayLen(b, i, form, 4, "Resources") // 4 is a lower bound on an element's size
 	if n > cap(m.Resources) || m.Resources == nil {
 		m.Resources = codec.MakeOuter[AlterConfigsRequestResource](n, &slabs.alterConfigsRequestAlterableConfigList)
 	} else if n > len(m.Resources) {
-		clear(m.Resources[len(m.Resources):n])
+		clear(m.Resources[len(m.Resources):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Resources = m.Resources[:n]
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		for j := range m.Resources {
 			if i = m.Resources[j].decodeClassic(d, b, i, version, slabs, len(m.Resources)-j); i < 0 {
 				return d.InElement(i, "Resources", j)
@@ -209,13 +245,16 @@ func (m *AlterConfigsRequest) decode(d *codec.Decoder, b []byte, i int, version 
 			}
 		}
 	}
+
 	m.ValidateOnly, i = d.Bool(b, i, "ValidateOnly")
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 2.
 func (m *AlterConfigsRequestResource) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, byte(m.ResourceType))
 	b = append(e.ClassicStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
+
 	b = codec.AppendClassicLen(b, len(m.Configs))
 	if e.Failed() {
 		return b
@@ -231,22 +270,26 @@ func (m *AlterConfigsRequestResource) encodeClassic(e *codec.Encoder, b []byte, 
 			return e.InElement(b, "Configs", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *AlterConfigsRequestResource) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *alterConfigsRequestSlabs, groups int) int {
+// decodeClassic is for versions before 2.
+func (m *AlterConfigsRequestResource) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *alterConfigsRequestSlabs, remaining int) int {
 	if len(b)-i < 1 {
 		return d.ShortRun(b, i, "ResourceType:1")
 	}
 	m.ResourceType = int8(b[i])
 	i++
+
 	i = d.ClassicString(b, i, &m.ResourceName, "ResourceName")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Configs")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Configs") // 4 is a lower bound on an element's size
 	if n > cap(m.Configs) || m.Configs == nil {
-		m.Configs = slabs.alterConfigsRequestAlterableConfigList.Make(n, groups, (len(b)-i)/4)
+		m.Configs = slabs.alterConfigsRequestAlterableConfigList.Make(n, remaining, (len(b)-i)/4)
 	}
 	m.Configs = m.Configs[:n]
 	for j, list := 0, m.Configs; j < len(list); j++ {
@@ -258,13 +301,16 @@ func (m *AlterConfigsRequestResource) decodeClassic(d *codec.Decoder, b []byte, 
 			return d.InElement(i, "Configs", j)
 		}
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 2 and later.
 func (m *AlterConfigsRequestResource) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, byte(m.ResourceType))
 	b = append(e.CompactStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
+
 	b = codec.AppendCompactLen(b, len(m.Configs))
 	if e.Failed() {
 		return b
@@ -278,19 +324,23 @@ func (m *AlterConfigsRequestResource) encodeFlexible(e *codec.Encoder, b []byte,
 			return e.InElement(b, "Configs", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *AlterConfigsRequestResource) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *alterConfigsRequestSlabs, groups int) int {
+// decodeFlexible is for version 2 and later.
+func (m *AlterConfigsRequestResource) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *alterConfigsRequestSlabs, remaining int) int {
 	if len(b)-i < 1 {
 		return d.ShortRun(b, i, "ResourceType:1")
 	}
 	m.ResourceType = int8(b[i])
 	i++
+
 	i = d.CompactString(b, i, &m.ResourceName, "ResourceName")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Configs")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Configs") // 3 is a lower bound on an element's size
 	if n > cap(m.Configs) || m.Configs == nil {
-		m.Configs = slabs.alterConfigsRequestAlterableConfigList.Make(n, groups, (len(b)-i)/3)
+		m.Configs = slabs.alterConfigsRequestAlterableConfigList.Make(n, remaining, (len(b)-i)/3)
 	}
 	m.Configs = m.Configs[:n]
 	for j, list := 0, m.Configs; j < len(list); j++ {
@@ -298,10 +348,11 @@ func (m *AlterConfigsRequestResource) decodeFlexible(d *codec.Decoder, b []byte,
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		i = d.CompactNullString(b, i, &elem.Value, "Value")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Configs", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

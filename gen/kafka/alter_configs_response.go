@@ -22,7 +22,7 @@ import (
 //
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
-//	Responses       0+        []AlterConfigsResourceResponse
+//	Responses       0+        []AlterConfigsResponseResourceResponse
 type AlterConfigsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -31,7 +31,7 @@ type AlterConfigsResponse struct {
 	// Outcome of the replacement, one entry per resource.
 	Responses []AlterConfigsResponseResourceResponse
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterConfigsResponseResourceResponse is an element of
@@ -64,7 +64,7 @@ type AlterConfigsResponseResourceResponse struct {
 	// Resource name copied from the request.
 	ResourceName string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAlterConfigsResponse returns an AlterConfigsResponse with all fields set
@@ -107,7 +107,7 @@ func (m *AlterConfigsResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterConfigsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&alterConfigsResponseInfo, version, m == nil)
@@ -134,9 +134,11 @@ func (m *AlterConfigsResponseResourceResponse) SetDefaults() {
 	}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AlterConfigsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 		b = codec.AppendClassicLen(b, len(m.Responses))
 		for j, list := 0, m.Responses; j < len(list); j++ {
 			elem := &list[j]
@@ -151,12 +153,16 @@ func (m *AlterConfigsResponse) encode(e *codec.Encoder, b []byte, version int16)
 				return e.InElement(b, "Responses", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.Responses))
 	for j, list := 0, m.Responses; j < len(list); j++ {
 		elem := &list[j]
@@ -169,18 +175,22 @@ func (m *AlterConfigsResponse) encode(e *codec.Encoder, b []byte, version int16)
 			return e.InElement(b, "Responses", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AlterConfigsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.ArrayLen(b, i, form, 6, "Responses")
+
+	n, i := d.ArrayLen(b, i, form, 6, "Responses") // 6 is a lower bound on an element's size
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = make([]AlterConfigsResponseResourceResponse, n)
 	}
 	m.Responses = m.Responses[:n]
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		for j, list := 0, m.Responses; j < len(list); j++ {
 			elem := &list[j]
 			if len(b)-i < 2 {
@@ -188,12 +198,15 @@ func (m *AlterConfigsResponse) decode(d *codec.Decoder, b []byte, i int, version
 			}
 			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 			i += 2
+
 			i = d.ClassicNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
+
 			if i < 0 || len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "ResourceType:1"), "Responses", j)
 			}
 			elem.ResourceType = int8(b[i])
 			i++
+
 			i = d.ClassicString(b, i, &elem.ResourceName, "ResourceName")
 			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
@@ -208,19 +221,23 @@ func (m *AlterConfigsResponse) decode(d *codec.Decoder, b []byte, i int, version
 			}
 			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 			i += 2
+
 			i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
+
 			if i < 0 || len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "ResourceType:1"), "Responses", j)
 			}
 			elem.ResourceType = int8(b[i])
 			i++
+
 			i = d.CompactString(b, i, &elem.ResourceName, "ResourceName")
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Responses", j)
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

@@ -23,7 +23,7 @@ import (
 //	field                         versions  wire type
 //	TimeoutMs                     0+        int32
 //	AllowReplicationFactorChange  1+        bool
-//	Topics                        0+        []ReassignableTopic
+//	Topics                        0+        []AlterPartitionReassignmentsRequestReassignableTopic
 type AlterPartitionReassignmentsRequest struct {
 	// Time in milliseconds that the controller may take to accept the moves.
 	// Copying the data can take much longer.
@@ -40,7 +40,7 @@ type AlterPartitionReassignmentsRequest struct {
 	// Moves to start or cancel, grouped by topic.
 	Topics []AlterPartitionReassignmentsRequestReassignableTopic
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterPartitionReassignmentsRequestReassignableTopic is an element of
@@ -48,7 +48,7 @@ type AlterPartitionReassignmentsRequest struct {
 //
 //	field       versions  wire type
 //	Name        0+        string
-//	Partitions  0+        []ReassignablePartition
+//	Partitions  0+        []AlterPartitionReassignmentsRequestReassignablePartition
 type AlterPartitionReassignmentsRequestReassignableTopic struct {
 	// Name of the topic that this entry describes.
 	Name string
@@ -56,7 +56,7 @@ type AlterPartitionReassignmentsRequestReassignableTopic struct {
 	// Partitions of the topic to move, each with its future replicas.
 	Partitions []AlterPartitionReassignmentsRequestReassignablePartition
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterPartitionReassignmentsRequestReassignablePartition is an element of
@@ -72,10 +72,12 @@ type AlterPartitionReassignmentsRequestReassignablePartition struct {
 	// Node IDs of the brokers that should hold the replicas, preferred leader
 	// first; null cancels the current move.
 	//
+	// Set it unless you mean to cancel.
+	//
 	// Can be null, default null.
 	Replicas []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAlterPartitionReassignmentsRequest returns an
@@ -110,6 +112,12 @@ func (m *AlterPartitionReassignmentsRequest) SetDefaults() {
 	}
 }
 
+// NewResponse returns the response to this request: an
+// AlterPartitionReassignmentsResponse with all fields set to their defaults.
+func (*AlterPartitionReassignmentsRequest) NewResponse() *AlterPartitionReassignmentsResponse {
+	return NewAlterPartitionReassignmentsResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AlterPartitionReassignmentsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 1 {
@@ -130,7 +138,7 @@ func (m *AlterPartitionReassignmentsRequest) Decode(src []byte, version int16) e
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterPartitionReassignmentsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&alterPartitionReassignmentsRequestInfo, version, m == nil)
@@ -167,12 +175,14 @@ func (m *AlterPartitionReassignmentsRequestReassignablePartition) SetDefaults() 
 	*m = AlterPartitionReassignmentsRequestReassignablePartition{}
 }
 
-// alterPartitionReassignmentsRequestSlabs batches the allocations of nested slices.
+// alterPartitionReassignmentsRequestSlabs batches the allocations of nested
+// slices. See [codec.Slab].
 type alterPartitionReassignmentsRequestSlabs struct {
 	alterPartitionReassignmentsRequestReassignablePartitionList codec.Slab[AlterPartitionReassignmentsRequestReassignablePartition]
 	int32s                                                      codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AlterPartitionReassignmentsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
 	if version >= 1 {
@@ -180,6 +190,7 @@ func (m *AlterPartitionReassignmentsRequest) encode(e *codec.Encoder, b []byte, 
 	} else if !m.AllowReplicationFactorChange {
 		return e.NotInVersionWithDefault("AllowReplicationFactorChange", "true")
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -189,9 +200,12 @@ func (m *AlterPartitionReassignmentsRequest) encode(e *codec.Encoder, b []byte, 
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AlterPartitionReassignmentsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionReassignmentsRequestSlabs) int {
 	m.TimeoutMs, i = d.Int32(b, i, "TimeoutMs")
 	if version >= 1 {
@@ -199,12 +213,13 @@ func (m *AlterPartitionReassignmentsRequest) decode(d *codec.Decoder, b []byte, 
 	} else {
 		m.AllowReplicationFactorChange = true
 	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[AlterPartitionReassignmentsRequestReassignableTopic](n, &slabs.alterPartitionReassignmentsRequestReassignablePartitionList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -212,11 +227,13 @@ func (m *AlterPartitionReassignmentsRequest) decode(d *codec.Decoder, b []byte, 
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *AlterPartitionReassignmentsRequestReassignableTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -226,24 +243,26 @@ func (m *AlterPartitionReassignmentsRequestReassignableTopic) encode(e *codec.En
 		b = binary.BigEndian.AppendUint32(b, uint32(elem.PartitionIndex))
 		b = codec.AppendInts(b, codec.Compact|codec.Nullable, elem.Replicas)
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *AlterPartitionReassignmentsRequestReassignableTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionReassignmentsRequestSlabs, groups int) int {
+func (m *AlterPartitionReassignmentsRequestReassignableTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionReassignmentsRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Partitions") // 6 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.alterPartitionReassignmentsRequestReassignablePartitionList.Make(n, groups, (len(b)-i)/6)
+		m.Partitions = slabs.alterPartitionReassignmentsRequestReassignablePartitionList.Make(n, remaining, (len(b)-i)/6)
 	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n])
+		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 4 {
@@ -251,12 +270,14 @@ func (m *AlterPartitionReassignmentsRequestReassignableTopic) decode(d *codec.De
 		}
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(b[i:]))
 		i += 4
+
 		i = codec.Ints(d, b, i, codec.Compact|codec.Nullable, &elem.Replicas, &slabs.int32s, partitionsLeft-j, "Replicas")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -25,7 +25,7 @@ import (
 //	AllowReplicationFactorChange  1+        bool
 //	ErrorCode                     0+        int16
 //	ErrorMessage                  0+        string, nullable
-//	Responses                     0+        []ReassignableTopicResponse
+//	Responses                     0+        []AlterPartitionReassignmentsResponseReassignableTopicResponse
 type AlterPartitionReassignmentsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -34,7 +34,7 @@ type AlterPartitionReassignmentsResponse struct {
 	// Whether moves with another number of replicas were permitted, repeated
 	// from the request (KIP-860).
 	//
-	// Versions 1+ (omitted in others), default true.
+	// Versions 1+ (silently omitted in others), default true.
 	AllowReplicationFactorChange bool
 
 	// Error code that applies to the request as a whole; 0 means success.
@@ -49,7 +49,7 @@ type AlterPartitionReassignmentsResponse struct {
 	// Outcome of the order to move, one entry per topic.
 	Responses []AlterPartitionReassignmentsResponseReassignableTopicResponse
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterPartitionReassignmentsResponseReassignableTopicResponse is an element
@@ -57,7 +57,7 @@ type AlterPartitionReassignmentsResponse struct {
 //
 //	field       versions  wire type
 //	Name        0+        string
-//	Partitions  0+        []ReassignablePartitionResponse
+//	Partitions  0+        []AlterPartitionReassignmentsResponseReassignablePartitionResponse
 type AlterPartitionReassignmentsResponseReassignableTopicResponse struct {
 	// Name of the topic that this entry describes.
 	Name string
@@ -65,7 +65,7 @@ type AlterPartitionReassignmentsResponseReassignableTopicResponse struct {
 	// Outcome for each partition of this topic.
 	Partitions []AlterPartitionReassignmentsResponseReassignablePartitionResponse
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterPartitionReassignmentsResponseReassignablePartitionResponse is an
@@ -94,7 +94,7 @@ type AlterPartitionReassignmentsResponseReassignablePartitionResponse struct {
 	// Can be null, default "".
 	ErrorMessage kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAlterPartitionReassignmentsResponse returns an
@@ -148,7 +148,7 @@ func (m *AlterPartitionReassignmentsResponse) Decode(src []byte, version int16) 
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterPartitionReassignmentsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&alterPartitionReassignmentsResponseInfo, version, m == nil)
@@ -189,11 +189,13 @@ func (m *AlterPartitionReassignmentsResponseReassignablePartitionResponse) SetDe
 	}
 }
 
-// alterPartitionReassignmentsResponseSlabs batches the allocations of nested slices.
+// alterPartitionReassignmentsResponseSlabs batches the allocations of nested
+// slices. See [codec.Slab].
 type alterPartitionReassignmentsResponseSlabs struct {
 	alterPartitionReassignmentsResponseReassignablePartitionResponseList codec.Slab[AlterPartitionReassignmentsResponseReassignablePartitionResponse]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AlterPartitionReassignmentsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 	if version >= 1 {
@@ -201,6 +203,7 @@ func (m *AlterPartitionReassignmentsResponse) encode(e *codec.Encoder, b []byte,
 	}
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+
 	b = codec.AppendCompactLen(b, len(m.Responses))
 	if e.Failed() {
 		return b
@@ -210,9 +213,12 @@ func (m *AlterPartitionReassignmentsResponse) encode(e *codec.Encoder, b []byte,
 			return e.InElement(b, "Responses", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AlterPartitionReassignmentsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionReassignmentsResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	if version >= 1 {
@@ -222,11 +228,12 @@ func (m *AlterPartitionReassignmentsResponse) decode(d *codec.Decoder, b []byte,
 	}
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Responses")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Responses") // 3 is a lower bound on an element's size
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = codec.MakeOuter[AlterPartitionReassignmentsResponseReassignableTopicResponse](n, &slabs.alterPartitionReassignmentsResponseReassignablePartitionResponseList)
 	} else if n > len(m.Responses) {
-		clear(m.Responses[len(m.Responses):n])
+		clear(m.Responses[len(m.Responses):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Responses = m.Responses[:n]
 	for j := range m.Responses {
@@ -234,11 +241,13 @@ func (m *AlterPartitionReassignmentsResponse) decode(d *codec.Decoder, b []byte,
 			return d.InElement(i, "Responses", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *AlterPartitionReassignmentsResponseReassignableTopicResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -249,20 +258,23 @@ func (m *AlterPartitionReassignmentsResponseReassignableTopicResponse) encode(e 
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *AlterPartitionReassignmentsResponseReassignableTopicResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionReassignmentsResponseSlabs, groups int) int {
+func (m *AlterPartitionReassignmentsResponseReassignableTopicResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionReassignmentsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions") // 8 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.alterPartitionReassignmentsResponseReassignablePartitionResponseList.Make(n, groups, (len(b)-i)/8)
+		m.Partitions = slabs.alterPartitionReassignmentsResponseReassignablePartitionResponseList.Make(n, remaining, (len(b)-i)/8)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -274,12 +286,14 @@ func (m *AlterPartitionReassignmentsResponseReassignableTopicResponse) decode(d 
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 		i += 6
+
 		i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -29,7 +29,7 @@ import (
 //	field        versions  wire type
 //	BrokerId     2+        int32
 //	BrokerEpoch  2+        int64
-//	Topics       2+        []TopicData
+//	Topics       2+        []AlterPartitionRequestTopicData
 type AlterPartitionRequest struct {
 	// Node ID of the partition leader that asks for the change.
 	BrokerId int32
@@ -43,7 +43,7 @@ type AlterPartitionRequest struct {
 	// Partitions whose in-sync replicas should change, grouped by topic.
 	Topics []AlterPartitionRequestTopicData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterPartitionRequestTopicData is an element of
@@ -51,7 +51,7 @@ type AlterPartitionRequest struct {
 //
 //	field       versions  wire type
 //	TopicId     2+        uuid
-//	Partitions  2+        []PartitionData
+//	Partitions  2+        []AlterPartitionRequestPartitionData
 type AlterPartitionRequestTopicData struct {
 	// UUID of the topic; a topic that is deleted and created again gets a new
 	// one (KIP-516).
@@ -60,7 +60,7 @@ type AlterPartitionRequestTopicData struct {
 	// Partitions of this topic with the in-sync replicas they should have.
 	Partitions []AlterPartitionRequestPartitionData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterPartitionRequestPartitionData is an element of
@@ -70,7 +70,7 @@ type AlterPartitionRequestTopicData struct {
 //	PartitionIndex       2+        int32
 //	LeaderEpoch          2+        int32
 //	NewIsr               2         []int32
-//	NewIsrWithEpochs     3+        []BrokerState
+//	NewIsrWithEpochs     3+        []AlterPartitionRequestBrokerState
 //	LeaderRecoveryState  2+        int8
 //	PartitionEpoch       2+        int32
 type AlterPartitionRequestPartitionData struct {
@@ -101,7 +101,7 @@ type AlterPartitionRequestPartitionData struct {
 	// of the partition, and the controller rejects an outdated one.
 	PartitionEpoch int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterPartitionRequestBrokerState is an element of
@@ -125,7 +125,7 @@ type AlterPartitionRequestBrokerState struct {
 	// Versions 3+, default -1.
 	BrokerEpoch int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAlterPartitionRequest returns an AlterPartitionRequest with all fields
@@ -157,6 +157,12 @@ func (m *AlterPartitionRequest) SetDefaults() {
 	}
 }
 
+// NewResponse returns the response to this request: an AlterPartitionResponse
+// with all fields set to their defaults.
+func (*AlterPartitionRequest) NewResponse() *AlterPartitionResponse {
+	return NewAlterPartitionResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AlterPartitionRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 2 || version > 3 {
@@ -177,7 +183,7 @@ func (m *AlterPartitionRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterPartitionRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 2 || version > 3 {
 		return codec.Unsupported(&alterPartitionRequestInfo, version, m == nil)
@@ -222,35 +228,42 @@ func (m *AlterPartitionRequestBrokerState) SetDefaults() {
 	}
 }
 
-// alterPartitionRequestSlabs batches the allocations of nested slices.
+// alterPartitionRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type alterPartitionRequestSlabs struct {
 	alterPartitionRequestBrokerStateList   codec.Slab[AlterPartitionRequestBrokerState]
 	alterPartitionRequestPartitionDataList codec.Slab[AlterPartitionRequestPartitionData]
 	int32s                                 codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AlterPartitionRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
 	p := b[len(b)-12:]
 	binary.BigEndian.PutUint32(p, uint32(m.BrokerId))
 	binary.BigEndian.PutUint64(p[4:], uint64(m.BrokerEpoch))
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
 		if b = m.Topics[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AlterPartitionRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionRequestSlabs) int {
 	m.BrokerId, i = d.Int32(b, i, "BrokerId")
 	m.BrokerEpoch, i = d.Int64(b, i, "BrokerEpoch")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[AlterPartitionRequestTopicData](n, &slabs.alterPartitionRequestPartitionDataList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -258,39 +271,44 @@ func (m *AlterPartitionRequest) decode(d *codec.Decoder, b []byte, i int, versio
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *AlterPartitionRequestTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j := range m.Partitions {
 		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *AlterPartitionRequestTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionRequestSlabs, groups int) int {
+func (m *AlterPartitionRequestTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionRequestSlabs, remaining int) int {
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 14, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 14, "Partitions") // 14 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.alterPartitionRequestPartitionDataList.Make(n, groups, (len(b)-i)/14)
+		m.Partitions = slabs.alterPartitionRequestPartitionDataList.Make(n, remaining, (len(b)-i)/14)
 	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n])
+		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -299,6 +317,7 @@ func (m *AlterPartitionRequestPartitionData) encode(e *codec.Encoder, b []byte, 
 	p := b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.PartitionIndex))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderEpoch))
+
 	if version <= 2 {
 		b = codec.AppendCompactInt32s(b, m.NewIsr)
 		if len(m.NewIsrWithEpochs) != 0 {
@@ -308,6 +327,7 @@ func (m *AlterPartitionRequestPartitionData) encode(e *codec.Encoder, b []byte, 
 		if len(m.NewIsr) != 0 {
 			return e.NotInVersion("NewIsr")
 		}
+
 		b = codec.AppendCompactLen(b, len(m.NewIsrWithEpochs))
 		if e.Failed() {
 			return b
@@ -318,21 +338,24 @@ func (m *AlterPartitionRequestPartitionData) encode(e *codec.Encoder, b []byte, 
 			p := b[len(b)-12:]
 			binary.BigEndian.PutUint32(p, uint32(elem.BrokerId))
 			binary.BigEndian.PutUint64(p[4:], uint64(elem.BrokerEpoch))
+
 			if elem.UnknownTags.IsEmpty() {
-				b = append(b, 0)
+				b = append(b, 0) // no tagged fields
 			} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 				return e.InElement(b, "NewIsrWithEpochs", j)
 			}
 		}
 	}
+
 	b = codec.Extend(b, 5)
 	p = b[len(b)-5:]
 	p[0] = byte(m.LeaderRecoveryState)
 	binary.BigEndian.PutUint32(p[1:], uint32(m.PartitionEpoch))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *AlterPartitionRequestPartitionData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionRequestSlabs, groups int) int {
+func (m *AlterPartitionRequestPartitionData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionRequestSlabs, remaining int) int {
 	var n int
 	if len(b)-i < 8 {
 		return d.ShortRun(b, i, "PartitionIndex:4 LeaderEpoch:4")
@@ -341,14 +364,16 @@ func (m *AlterPartitionRequestPartitionData) decode(d *codec.Decoder, b []byte, 
 	m.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 	m.LeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
 	i += 8
+
 	if version <= 2 {
-		i = d.CompactInt32s(b, i, &m.NewIsr, &slabs.int32s, groups, "NewIsr")
+		i = d.CompactInt32s(b, i, &m.NewIsr, &slabs.int32s, remaining, "NewIsr")
 		m.NewIsrWithEpochs = nil
 	} else {
 		m.NewIsr = nil
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 13, "NewIsrWithEpochs")
+
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 13, "NewIsrWithEpochs") // 13 is a lower bound on an element's size
 		if n > cap(m.NewIsrWithEpochs) || m.NewIsrWithEpochs == nil {
-			m.NewIsrWithEpochs = slabs.alterPartitionRequestBrokerStateList.Make(n, groups, (len(b)-i)/13)
+			m.NewIsrWithEpochs = slabs.alterPartitionRequestBrokerStateList.Make(n, remaining, (len(b)-i)/13)
 		}
 		m.NewIsrWithEpochs = m.NewIsrWithEpochs[:n]
 		for j, list := 0, m.NewIsrWithEpochs; j < len(list); j++ {
@@ -360,13 +385,15 @@ func (m *AlterPartitionRequestPartitionData) decode(d *codec.Decoder, b []byte, 
 			elem.BrokerId = int32(binary.BigEndian.Uint32(p))
 			elem.BrokerEpoch = int64(binary.BigEndian.Uint64(p[4:]))
 			i += 12
+
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "NewIsrWithEpochs", j)
 			}
 		}
 	}
+
 	if i < 0 || len(b)-i < 5 {
 		return d.ShortRun(b, i, "LeaderRecoveryState:1 PartitionEpoch:4")
 	}
@@ -374,5 +401,6 @@ func (m *AlterPartitionRequestPartitionData) decode(d *codec.Decoder, b []byte, 
 	m.LeaderRecoveryState = int8(p[0])
 	m.PartitionEpoch = int32(binary.BigEndian.Uint32(p[1:]))
 	i += 5
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

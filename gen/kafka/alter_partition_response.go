@@ -26,7 +26,7 @@ import (
 //	field           versions  wire type
 //	ThrottleTimeMs  2+        int32
 //	ErrorCode       2+        int16
-//	Topics          2+        []TopicData
+//	Topics          2+        []AlterPartitionResponseTopicData
 type AlterPartitionResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -39,7 +39,7 @@ type AlterPartitionResponse struct {
 	// State of the partitions after the change, grouped by topic.
 	Topics []AlterPartitionResponseTopicData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterPartitionResponseTopicData is an element of
@@ -47,7 +47,7 @@ type AlterPartitionResponse struct {
 //
 //	field       versions  wire type
 //	TopicId     2+        uuid
-//	Partitions  2+        []PartitionData
+//	Partitions  2+        []AlterPartitionResponsePartitionData
 type AlterPartitionResponseTopicData struct {
 	// UUID of the topic; a topic that is deleted and created again gets a new
 	// one (KIP-516).
@@ -56,7 +56,7 @@ type AlterPartitionResponseTopicData struct {
 	// State of each partition of this topic.
 	Partitions []AlterPartitionResponsePartitionData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterPartitionResponsePartitionData is an element of
@@ -93,7 +93,7 @@ type AlterPartitionResponsePartitionData struct {
 	// Partition epoch after the change, on which the next change must be based.
 	PartitionEpoch int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAlterPartitionResponse returns an AlterPartitionResponse with all fields
@@ -136,7 +136,7 @@ func (m *AlterPartitionResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterPartitionResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 2 || version > 3 {
 		return codec.Unsupported(&alterPartitionResponseInfo, version, m == nil)
@@ -168,34 +168,41 @@ func (m *AlterPartitionResponsePartitionData) SetDefaults() {
 	*m = AlterPartitionResponsePartitionData{}
 }
 
-// alterPartitionResponseSlabs batches the allocations of nested slices.
+// alterPartitionResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type alterPartitionResponseSlabs struct {
 	alterPartitionResponsePartitionDataList codec.Slab[AlterPartitionResponsePartitionData]
 	int32s                                  codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AlterPartitionResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
 		if b = m.Topics[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AlterPartitionResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[AlterPartitionResponseTopicData](n, &slabs.alterPartitionResponsePartitionDataList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -203,11 +210,13 @@ func (m *AlterPartitionResponse) decode(d *codec.Decoder, b []byte, i int, versi
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *AlterPartitionResponseTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
@@ -217,34 +226,39 @@ func (m *AlterPartitionResponseTopicData) encode(e *codec.Encoder, b []byte, ver
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
 		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderId))
 		binary.BigEndian.PutUint32(p[10:], uint32(elem.LeaderEpoch))
+
 		b = codec.AppendCompactInt32s(b, elem.Isr)
+
 		b = codec.Extend(b, 5)
 		p = b[len(b)-5:]
 		p[0] = byte(elem.LeaderRecoveryState)
 		binary.BigEndian.PutUint32(p[1:], uint32(elem.PartitionEpoch))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *AlterPartitionResponseTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionResponseSlabs, groups int) int {
+func (m *AlterPartitionResponseTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionResponseSlabs, remaining int) int {
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "Partitions") // 21 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.alterPartitionResponsePartitionDataList.Make(n, groups, (len(b)-i)/21)
+		m.Partitions = slabs.alterPartitionResponsePartitionDataList.Make(n, remaining, (len(b)-i)/21)
 	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n])
+		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 14 {
@@ -256,7 +270,9 @@ func (m *AlterPartitionResponseTopicData) decode(d *codec.Decoder, b []byte, i i
 		elem.LeaderId = int32(binary.BigEndian.Uint32(p[6:]))
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[10:]))
 		i += 14
+
 		i = d.CompactInt32s(b, i, &elem.Isr, &slabs.int32s, partitionsLeft-j, "Isr")
+
 		if i < 0 || len(b)-i < 5 {
 			return d.InElement(d.ShortRun(b, i, "LeaderRecoveryState:1 PartitionEpoch:4"), "Partitions", j)
 		}
@@ -264,11 +280,13 @@ func (m *AlterPartitionResponseTopicData) decode(d *codec.Decoder, b []byte, i i
 		elem.LeaderRecoveryState = int8(p[0])
 		elem.PartitionEpoch = int32(binary.BigEndian.Uint32(p[1:]))
 		i += 5
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -20,12 +20,12 @@ import (
 // Version 2 switches to flexible encoding (KIP-482).
 //
 //	field  versions  wire type
-//	Dirs   1+        []AlterReplicaLogDir
+//	Dirs   1+        []AlterReplicaLogDirsRequestAlterReplicaLogDir
 type AlterReplicaLogDirsRequest struct {
 	// Replicas to move, grouped by their new log directory.
 	Dirs []AlterReplicaLogDirsRequestAlterReplicaLogDir
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterReplicaLogDirsRequestAlterReplicaLogDir is an element of
@@ -33,7 +33,7 @@ type AlterReplicaLogDirsRequest struct {
 //
 //	field   versions  wire type
 //	Path    1+        string
-//	Topics  1+        []AlterReplicaLogDirTopic
+//	Topics  1+        []AlterReplicaLogDirsRequestAlterReplicaLogDirTopic
 type AlterReplicaLogDirsRequestAlterReplicaLogDir struct {
 	// Absolute path of the log directory on the broker, one of its log.dirs.
 	//
@@ -43,7 +43,7 @@ type AlterReplicaLogDirsRequestAlterReplicaLogDir struct {
 	// Replicas to move to this directory, grouped by topic.
 	Topics []AlterReplicaLogDirsRequestAlterReplicaLogDirTopic
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterReplicaLogDirsRequestAlterReplicaLogDirTopic is an element of
@@ -61,7 +61,7 @@ type AlterReplicaLogDirsRequestAlterReplicaLogDirTopic struct {
 	// Numbers of the partitions whose replica should move there.
 	Partitions []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAlterReplicaLogDirsRequest returns an AlterReplicaLogDirsRequest with all
@@ -87,6 +87,23 @@ func (*AlterReplicaLogDirsRequest) Info() kwire.Info { return alterReplicaLogDir
 // SetDefaults sets all fields to their defaults.
 func (m *AlterReplicaLogDirsRequest) SetDefaults() { *m = AlterReplicaLogDirsRequest{} }
 
+// FindDir returns the first element of Dirs with the given key, or nil if
+// there is none. It uses linear search.
+func (m *AlterReplicaLogDirsRequest) FindDir(path string) *AlterReplicaLogDirsRequestAlterReplicaLogDir {
+	for i := range m.Dirs {
+		if e := &m.Dirs[i]; e.Path == path {
+			return e
+		}
+	}
+	return nil
+}
+
+// NewResponse returns the response to this request: an
+// AlterReplicaLogDirsResponse with all fields set to their defaults.
+func (*AlterReplicaLogDirsRequest) NewResponse() *AlterReplicaLogDirsResponse {
+	return NewAlterReplicaLogDirsResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AlterReplicaLogDirsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 1 || version > 2 {
@@ -107,7 +124,7 @@ func (m *AlterReplicaLogDirsRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterReplicaLogDirsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&alterReplicaLogDirsRequestInfo, version, m == nil)
@@ -132,6 +149,17 @@ func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) SetDefaults() {
 	*m = AlterReplicaLogDirsRequestAlterReplicaLogDir{}
 }
 
+// FindTopic returns the first element of Topics with the given key, or nil if
+// there is none. It uses linear search.
+func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) FindTopic(name string) *AlterReplicaLogDirsRequestAlterReplicaLogDirTopic {
+	for i := range m.Topics {
+		if e := &m.Topics[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
 // NewAlterReplicaLogDirsRequestAlterReplicaLogDirTopic returns an
 // AlterReplicaLogDirsRequestAlterReplicaLogDirTopic with all fields set to
 // their defaults.
@@ -145,43 +173,51 @@ func (m *AlterReplicaLogDirsRequestAlterReplicaLogDirTopic) SetDefaults() {
 }
 
 // alterReplicaLogDirsRequestSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type alterReplicaLogDirsRequestSlabs struct {
 	alterReplicaLogDirsRequestAlterReplicaLogDirTopicList codec.Slab[AlterReplicaLogDirsRequestAlterReplicaLogDirTopic]
 	int32s                                                codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AlterReplicaLogDirsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = codec.AppendClassicLen(b, len(m.Dirs))
 		for j := range m.Dirs {
 			if b = m.Dirs[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Dirs", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.AppendCompactLen(b, len(m.Dirs))
 	for j := range m.Dirs {
 		if b = m.Dirs[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Dirs", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AlterReplicaLogDirsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterReplicaLogDirsRequestSlabs) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form, 3, "Dirs")
+	n, i := d.ArrayLen(b, i, form, 3, "Dirs") // 3 is a lower bound on an element's size
 	if n > cap(m.Dirs) || m.Dirs == nil {
 		m.Dirs = codec.MakeOuter[AlterReplicaLogDirsRequestAlterReplicaLogDir](n, &slabs.alterReplicaLogDirsRequestAlterReplicaLogDirTopicList)
 	} else if n > len(m.Dirs) {
-		clear(m.Dirs[len(m.Dirs):n])
+		clear(m.Dirs[len(m.Dirs):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Dirs = m.Dirs[:n]
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		for j := range m.Dirs {
 			if i = m.Dirs[j].decodeClassic(d, b, i, version, slabs, len(m.Dirs)-j); i < 0 {
 				return d.InElement(i, "Dirs", j)
@@ -194,11 +230,14 @@ func (m *AlterReplicaLogDirsRequest) decode(d *codec.Decoder, b []byte, i int, v
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 2.
 func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Path), "Path"), m.Path...)
+
 	b = codec.AppendClassicLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -214,22 +253,25 @@ func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) encodeClassic(e *codec.En
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *alterReplicaLogDirsRequestSlabs, groups int) int {
+// decodeClassic is for versions before 2.
+func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *alterReplicaLogDirsRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Path, "Path")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics") // 6 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.alterReplicaLogDirsRequestAlterReplicaLogDirTopicList.Make(n, groups, (len(b)-i)/6)
+		m.Topics = slabs.alterReplicaLogDirsRequestAlterReplicaLogDirTopicList.Make(n, remaining, (len(b)-i)/6)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	topicsLeft := codec.Groups(groups, len(m.Topics))
+	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j, list := 0, m.Topics; j < len(list); j++ {
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.Name, "Name")
@@ -239,12 +281,15 @@ func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) decodeClassic(d *codec.De
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 2 and later.
 func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Path), "Path"), m.Path...)
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -258,28 +303,32 @@ func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) encodeFlexible(e *codec.E
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *alterReplicaLogDirsRequestSlabs, groups int) int {
+// decodeFlexible is for version 2 and later.
+func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *alterReplicaLogDirsRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Path, "Path")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.alterReplicaLogDirsRequestAlterReplicaLogDirTopicList.Make(n, groups, (len(b)-i)/3)
+		m.Topics = slabs.alterReplicaLogDirsRequestAlterReplicaLogDirTopicList.Make(n, remaining, (len(b)-i)/3)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	topicsLeft := codec.Groups(groups, len(m.Topics))
+	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j, list := 0, m.Topics; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, topicsLeft-j, "Partitions")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

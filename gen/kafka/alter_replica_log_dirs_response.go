@@ -25,7 +25,7 @@ import (
 //
 //	field           versions  wire type
 //	ThrottleTimeMs  1+        int32
-//	Results         1+        []AlterReplicaLogDirTopicResult
+//	Results         1+        []AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult
 type AlterReplicaLogDirsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -34,7 +34,7 @@ type AlterReplicaLogDirsResponse struct {
 	// Outcome of the order to move, one entry per topic.
 	Results []AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult is an element of
@@ -42,7 +42,7 @@ type AlterReplicaLogDirsResponse struct {
 //
 //	field       versions  wire type
 //	TopicName   1+        string
-//	Partitions  1+        []AlterReplicaLogDirPartitionResult
+//	Partitions  1+        []AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult
 type AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult struct {
 	// Name of the topic that this entry describes.
 	TopicName string
@@ -50,7 +50,7 @@ type AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult struct {
 	// Outcome for each partition of this topic.
 	Partitions []AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult is an element
@@ -66,7 +66,7 @@ type AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult struct {
 	// Error code for this partition only; 0 means success.
 	ErrorCode kerror.Code
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAlterReplicaLogDirsResponse returns an AlterReplicaLogDirsResponse with
@@ -111,7 +111,7 @@ func (m *AlterReplicaLogDirsResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterReplicaLogDirsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&alterReplicaLogDirsResponseInfo, version, m == nil)
@@ -149,46 +149,57 @@ func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult) SetDefaul
 }
 
 // alterReplicaLogDirsResponseSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type alterReplicaLogDirsResponseSlabs struct {
 	alterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList codec.Slab[AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AlterReplicaLogDirsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 		b = codec.AppendClassicLen(b, len(m.Results))
 		for j := range m.Results {
 			if b = m.Results[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Results", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.Results))
 	for j := range m.Results {
 		if b = m.Results[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Results", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AlterReplicaLogDirsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterReplicaLogDirsResponseSlabs) int {
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.ArrayLen(b, i, form, 3, "Results")
+
+	n, i := d.ArrayLen(b, i, form, 3, "Results") // 3 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = codec.MakeOuter[AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult](n, &slabs.alterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList)
 	} else if n > len(m.Results) {
-		clear(m.Results[len(m.Results):n])
+		clear(m.Results[len(m.Results):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Results = m.Results[:n]
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		for j := range m.Results {
 			if i = m.Results[j].decodeClassic(d, b, i, version, slabs, len(m.Results)-j); i < 0 {
 				return d.InElement(i, "Results", j)
@@ -201,11 +212,14 @@ func (m *AlterReplicaLogDirsResponse) decode(d *codec.Decoder, b []byte, i int, 
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 2.
 func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
+
 	b = codec.AppendClassicLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -216,21 +230,25 @@ func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) encodeClassic
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *alterReplicaLogDirsResponseSlabs, groups int) int {
+// decodeClassic is for versions before 2.
+func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *alterReplicaLogDirsResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.TopicName, "TopicName")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Partitions")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Partitions") // 6 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.alterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList.Make(n, groups, (len(b)-i)/6)
+		m.Partitions = slabs.alterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList.Make(n, remaining, (len(b)-i)/6)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -242,14 +260,18 @@ func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) decodeClassic
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 		i += 6
+
 		codec.DropTags(&elem.UnknownTags)
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 2 and later.
 func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -260,20 +282,24 @@ func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) encodeFlexibl
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *alterReplicaLogDirsResponseSlabs, groups int) int {
+// decodeFlexible is for version 2 and later.
+func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *alterReplicaLogDirsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Partitions") // 7 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.alterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList.Make(n, groups, (len(b)-i)/7)
+		m.Partitions = slabs.alterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList.Make(n, remaining, (len(b)-i)/7)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -285,11 +311,13 @@ func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) decodeFlexibl
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 		i += 6
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -25,7 +25,7 @@ type AlterShareGroupOffsetsRequest struct {
 	// Offsets to set, grouped by topic.
 	Topics []AlterShareGroupOffsetsRequestTopic
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterShareGroupOffsetsRequestTopic is an element of
@@ -43,7 +43,7 @@ type AlterShareGroupOffsetsRequestTopic struct {
 	// Partitions of this topic with the offset to set for each.
 	Partitions []AlterShareGroupOffsetsRequestPartition
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterShareGroupOffsetsRequestPartition is an element of
@@ -59,7 +59,7 @@ type AlterShareGroupOffsetsRequestPartition struct {
 	// Offset at which the group should start to read this partition.
 	StartOffset int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAlterShareGroupOffsetsRequest returns an AlterShareGroupOffsetsRequest
@@ -85,6 +85,23 @@ func (*AlterShareGroupOffsetsRequest) Info() kwire.Info { return alterShareGroup
 // SetDefaults sets all fields to their defaults.
 func (m *AlterShareGroupOffsetsRequest) SetDefaults() { *m = AlterShareGroupOffsetsRequest{} }
 
+// FindTopic returns the first element of Topics with the given key, or nil if
+// there is none. It uses linear search.
+func (m *AlterShareGroupOffsetsRequest) FindTopic(topicName string) *AlterShareGroupOffsetsRequestTopic {
+	for i := range m.Topics {
+		if e := &m.Topics[i]; e.TopicName == topicName {
+			return e
+		}
+	}
+	return nil
+}
+
+// NewResponse returns the response to this request: an
+// AlterShareGroupOffsetsResponse with all fields set to their defaults.
+func (*AlterShareGroupOffsetsRequest) NewResponse() *AlterShareGroupOffsetsResponse {
+	return NewAlterShareGroupOffsetsResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AlterShareGroupOffsetsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -105,7 +122,7 @@ func (m *AlterShareGroupOffsetsRequest) Decode(src []byte, version int16) error 
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterShareGroupOffsetsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&alterShareGroupOffsetsRequestInfo, version, m == nil)
@@ -140,12 +157,15 @@ func (m *AlterShareGroupOffsetsRequestPartition) SetDefaults() {
 }
 
 // alterShareGroupOffsetsRequestSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type alterShareGroupOffsetsRequestSlabs struct {
 	alterShareGroupOffsetsRequestPartitionList codec.Slab[AlterShareGroupOffsetsRequestPartition]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AlterShareGroupOffsetsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -155,17 +175,21 @@ func (m *AlterShareGroupOffsetsRequest) encode(e *codec.Encoder, b []byte, versi
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AlterShareGroupOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterShareGroupOffsetsRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[AlterShareGroupOffsetsRequestTopic](n, &slabs.alterShareGroupOffsetsRequestPartitionList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -173,11 +197,13 @@ func (m *AlterShareGroupOffsetsRequest) decode(d *codec.Decoder, b []byte, i int
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *AlterShareGroupOffsetsRequestTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -188,20 +214,23 @@ func (m *AlterShareGroupOffsetsRequestTopic) encode(e *codec.Encoder, b []byte, 
 		p := b[len(b)-12:]
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.StartOffset))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *AlterShareGroupOffsetsRequestTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterShareGroupOffsetsRequestSlabs, groups int) int {
+func (m *AlterShareGroupOffsetsRequestTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterShareGroupOffsetsRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "Partitions") // 13 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.alterShareGroupOffsetsRequestPartitionList.Make(n, groups, (len(b)-i)/13)
+		m.Partitions = slabs.alterShareGroupOffsetsRequestPartitionList.Make(n, remaining, (len(b)-i)/13)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -213,11 +242,13 @@ func (m *AlterShareGroupOffsetsRequestTopic) decode(d *codec.Decoder, b []byte, 
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 		elem.StartOffset = int64(binary.BigEndian.Uint64(p[4:]))
 		i += 12
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

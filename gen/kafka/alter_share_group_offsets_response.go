@@ -41,7 +41,7 @@ type AlterShareGroupOffsetsResponse struct {
 	// Outcome of the change, one entry per topic.
 	Responses []AlterShareGroupOffsetsResponseTopic
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterShareGroupOffsetsResponseTopic is an element of
@@ -64,7 +64,7 @@ type AlterShareGroupOffsetsResponseTopic struct {
 	// Outcome for each partition of this topic.
 	Partitions []AlterShareGroupOffsetsResponsePartition
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterShareGroupOffsetsResponsePartition is an element of
@@ -87,7 +87,7 @@ type AlterShareGroupOffsetsResponsePartition struct {
 	// Can be null, default null.
 	ErrorMessage kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAlterShareGroupOffsetsResponse returns an AlterShareGroupOffsetsResponse
@@ -112,6 +112,17 @@ func (*AlterShareGroupOffsetsResponse) Info() kwire.Info { return alterShareGrou
 // SetDefaults sets all fields to their defaults.
 func (m *AlterShareGroupOffsetsResponse) SetDefaults() { *m = AlterShareGroupOffsetsResponse{} }
 
+// FindResponse returns the first element of Responses with the given key, or
+// nil if there is none. It uses linear search.
+func (m *AlterShareGroupOffsetsResponse) FindResponse(topicName string) *AlterShareGroupOffsetsResponseTopic {
+	for i := range m.Responses {
+		if e := &m.Responses[i]; e.TopicName == topicName {
+			return e
+		}
+	}
+	return nil
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AlterShareGroupOffsetsResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -132,7 +143,7 @@ func (m *AlterShareGroupOffsetsResponse) Decode(src []byte, version int16) error
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterShareGroupOffsetsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&alterShareGroupOffsetsResponseInfo, version, m == nil)
@@ -168,17 +179,21 @@ func (m *AlterShareGroupOffsetsResponsePartition) SetDefaults() {
 	*m = AlterShareGroupOffsetsResponsePartition{}
 }
 
-// alterShareGroupOffsetsResponseSlabs batches the allocations of nested slices.
+// alterShareGroupOffsetsResponseSlabs batches the allocations of nested
+// slices. See [codec.Slab].
 type alterShareGroupOffsetsResponseSlabs struct {
 	alterShareGroupOffsetsResponsePartitionList codec.Slab[AlterShareGroupOffsetsResponsePartition]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AlterShareGroupOffsetsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
+
 	b = codec.AppendCompactLen(b, len(m.Responses))
 	if e.Failed() {
 		return b
@@ -188,18 +203,22 @@ func (m *AlterShareGroupOffsetsResponse) encode(e *codec.Encoder, b []byte, vers
 			return e.InElement(b, "Responses", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AlterShareGroupOffsetsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterShareGroupOffsetsResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "Responses")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "Responses") // 19 is a lower bound on an element's size
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = codec.MakeOuter[AlterShareGroupOffsetsResponseTopic](n, &slabs.alterShareGroupOffsetsResponsePartitionList)
 	} else if n > len(m.Responses) {
-		clear(m.Responses[len(m.Responses):n])
+		clear(m.Responses[len(m.Responses):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Responses = m.Responses[:n]
 	for j := range m.Responses {
@@ -207,12 +226,14 @@ func (m *AlterShareGroupOffsetsResponse) decode(d *codec.Decoder, b []byte, i in
 			return d.InElement(i, "Responses", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *AlterShareGroupOffsetsResponseTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
 	b = append(b, m.TopicId[:]...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -223,25 +244,29 @@ func (m *AlterShareGroupOffsetsResponseTopic) encode(e *codec.Encoder, b []byte,
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+
 		b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *AlterShareGroupOffsetsResponseTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterShareGroupOffsetsResponseSlabs, groups int) int {
+func (m *AlterShareGroupOffsetsResponseTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterShareGroupOffsetsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
+
 	if i < 0 || len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions") // 8 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.alterShareGroupOffsetsResponsePartitionList.Make(n, groups, (len(b)-i)/8)
+		m.Partitions = slabs.alterShareGroupOffsetsResponsePartitionList.Make(n, remaining, (len(b)-i)/8)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -253,12 +278,14 @@ func (m *AlterShareGroupOffsetsResponseTopic) decode(d *codec.Decoder, b []byte,
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 		i += 6
+
 		i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -16,8 +16,8 @@ import (
 // contains only values derived from passwords, never the passwords.
 //
 //	field       versions  wire type
-//	Deletions   0+        []ScramCredentialDeletion
-//	Upsertions  0+        []ScramCredentialUpsertion
+//	Deletions   0+        []AlterUserScramCredentialsRequestScramCredentialDeletion
+//	Upsertions  0+        []AlterUserScramCredentialsRequestScramCredentialUpsertion
 type AlterUserScramCredentialsRequest struct {
 	// Credentials to remove, one entry per user and mechanism.
 	Deletions []AlterUserScramCredentialsRequestScramCredentialDeletion
@@ -26,7 +26,7 @@ type AlterUserScramCredentialsRequest struct {
 	// the same mechanism.
 	Upsertions []AlterUserScramCredentialsRequestScramCredentialUpsertion
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterUserScramCredentialsRequestScramCredentialDeletion is an element of
@@ -44,7 +44,7 @@ type AlterUserScramCredentialsRequestScramCredentialDeletion struct {
 	// See kenum.ScramMechanism for named values.
 	Mechanism int8
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterUserScramCredentialsRequestScramCredentialUpsertion is an element of
@@ -75,7 +75,7 @@ type AlterUserScramCredentialsRequestScramCredentialUpsertion struct {
 	// Password hashed with Salt and Iterations, the SaltedPassword of RFC 5802.
 	SaltedPassword []byte
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAlterUserScramCredentialsRequest returns an
@@ -102,6 +102,12 @@ func (*AlterUserScramCredentialsRequest) Info() kwire.Info {
 
 // SetDefaults sets all fields to their defaults.
 func (m *AlterUserScramCredentialsRequest) SetDefaults() { *m = AlterUserScramCredentialsRequest{} }
+
+// NewResponse returns the response to this request: an
+// AlterUserScramCredentialsResponse with all fields set to their defaults.
+func (*AlterUserScramCredentialsRequest) NewResponse() *AlterUserScramCredentialsResponse {
+	return NewAlterUserScramCredentialsResponse()
+}
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AlterUserScramCredentialsRequest) Encode(dst []byte, version int16) ([]byte, error) {
@@ -135,7 +141,7 @@ func (m *AlterUserScramCredentialsRequest) Decode(src []byte, version int16) err
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterUserScramCredentialsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&alterUserScramCredentialsRequestInfo, version, m == nil)
@@ -170,6 +176,7 @@ func (m *AlterUserScramCredentialsRequestScramCredentialUpsertion) SetDefaults()
 	*m = AlterUserScramCredentialsRequestScramCredentialUpsertion{}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AlterUserScramCredentialsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Deletions))
 	for j, list := 0, m.Deletions; j < len(list); j++ {
@@ -181,14 +188,17 @@ func (m *AlterUserScramCredentialsRequest) encode(e *codec.Encoder, b []byte, ve
 			return e.InElement(b, "Deletions", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Upsertions))
 	for j, list := 0, m.Upsertions; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
+
 		b = codec.Extend(b, 5)
 		p := b[len(b)-5:]
 		p[0] = byte(elem.Mechanism)
 		binary.BigEndian.PutUint32(p[1:], uint32(elem.Iterations))
+
 		b = codec.AppendCompactLen(b, len(elem.Salt))
 		b = e.Content(b, elem.Salt)
 		b = codec.AppendCompactLen(b, len(elem.SaltedPassword))
@@ -198,11 +208,14 @@ func (m *AlterUserScramCredentialsRequest) encode(e *codec.Encoder, b []byte, ve
 			return e.InElement(b, "Upsertions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AlterUserScramCredentialsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Deletions")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Deletions") // 3 is a lower bound on an element's size
 	if n > cap(m.Deletions) || m.Deletions == nil {
 		m.Deletions = make([]AlterUserScramCredentialsRequestScramCredentialDeletion, n)
 	}
@@ -210,18 +223,21 @@ func (m *AlterUserScramCredentialsRequest) decode(d *codec.Decoder, b []byte, i 
 	for j, list := 0, m.Deletions; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
+
 		if i < 0 || len(b)-i < 1 {
 			return d.InElement(d.ShortRun(b, i, "Mechanism:1"), "Deletions", j)
 		}
 		elem.Mechanism = int8(b[i])
 		i++
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Deletions", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "Upsertions")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "Upsertions") // 9 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Upsertions) || m.Upsertions == nil {
 		m.Upsertions = make([]AlterUserScramCredentialsRequestScramCredentialUpsertion, n)
@@ -230,6 +246,7 @@ func (m *AlterUserScramCredentialsRequest) decode(d *codec.Decoder, b []byte, i 
 	for j, list := 0, m.Upsertions; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
+
 		if i < 0 || len(b)-i < 5 {
 			return d.InElement(d.ShortRun(b, i, "Mechanism:1 Iterations:4"), "Upsertions", j)
 		}
@@ -237,13 +254,15 @@ func (m *AlterUserScramCredentialsRequest) decode(d *codec.Decoder, b []byte, i 
 		elem.Mechanism = int8(p[0])
 		elem.Iterations = int32(binary.BigEndian.Uint32(p[1:]))
 		i += 5
+
 		i = d.CompactBytes(b, i, codec.Compact, &elem.Salt, "Salt")
 		i = d.CompactBytes(b, i, codec.Compact, &elem.SaltedPassword, "SaltedPassword")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Upsertions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -17,7 +17,7 @@ import (
 //
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
-//	Results         0+        []AlterUserScramCredentialsResult
+//	Results         0+        []AlterUserScramCredentialsResponseResult
 type AlterUserScramCredentialsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -26,7 +26,7 @@ type AlterUserScramCredentialsResponse struct {
 	// Outcome of the changes, one entry per user, even after several changes.
 	Results []AlterUserScramCredentialsResponseResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AlterUserScramCredentialsResponseResult is an element of
@@ -52,7 +52,7 @@ type AlterUserScramCredentialsResponseResult struct {
 	// Can be null, default "".
 	ErrorMessage kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAlterUserScramCredentialsResponse returns an
@@ -99,7 +99,7 @@ func (m *AlterUserScramCredentialsResponse) Decode(src []byte, version int16) er
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterUserScramCredentialsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&alterUserScramCredentialsResponseInfo, version, m == nil)
@@ -127,8 +127,10 @@ func (m *AlterUserScramCredentialsResponseResult) SetDefaults() {
 	}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AlterUserScramCredentialsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.Results))
 	for j, list := 0, m.Results; j < len(list); j++ {
 		elem := &list[j]
@@ -140,12 +142,16 @@ func (m *AlterUserScramCredentialsResponse) encode(e *codec.Encoder, b []byte, v
 			return e.InElement(b, "Results", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AlterUserScramCredentialsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Results")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Results") // 5 is a lower bound on an element's size
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = make([]AlterUserScramCredentialsResponseResult, n)
 	}
@@ -153,17 +159,20 @@ func (m *AlterUserScramCredentialsResponse) decode(d *codec.Decoder, b []byte, i
 	for j, list := 0, m.Results; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.User, "User")
+
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Results", j)
 		}
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 		i += 2
+
 		i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Results", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -40,30 +40,34 @@ type ApiVersionsRequest struct {
 	// with a letter or digit. Otherwise, or if it is empty, the request fails
 	// with INVALID_REQUEST.
 	//
-	// Versions 3+ (omitted in others).
+	// Set it, because the default is empty.
+	//
+	// Versions 3+ (silently omitted in others).
 	ClientSoftwareName string
 
 	// Release of the client library, with the same rules as for
 	// ClientSoftwareName.
 	//
-	// Versions 3+ (omitted in others).
+	// Set it, because the default is empty.
+	//
+	// Versions 3+ (silently omitted in others).
 	ClientSoftwareVersion string
 
 	// ID of the cluster that the client believes it is connecting to, checked
 	// by brokers together with NodeId (KIP-1242); null when not known. Setting
 	// only one of the two fails with INVALID_REQUEST.
 	//
-	// Versions 5+ (omitted in others), can be null, default null.
+	// Versions 5+ (silently omitted in others), can be null, default null.
 	ClusterId kwire.NullString
 
 	// Node ID that the client believes it is connecting to, checked by brokers
 	// together with ClusterId (KIP-1242); -1 when not known, and then ClusterId
 	// must be null.
 	//
-	// Versions 5+ (omitted in others), default -1.
+	// Versions 5+ (silently omitted in others), default -1.
 	NodeId int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewApiVersionsRequest returns an ApiVersionsRequest with all fields set to
@@ -95,6 +99,10 @@ func (m *ApiVersionsRequest) SetDefaults() {
 	}
 }
 
+// NewResponse returns the response to this request: an ApiVersionsResponse
+// with all fields set to their defaults.
+func (*ApiVersionsRequest) NewResponse() *ApiVersionsResponse { return NewApiVersionsResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ApiVersionsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 5 {
@@ -115,7 +123,7 @@ func (m *ApiVersionsRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ApiVersionsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&apiVersionsRequestInfo, version, m == nil)
@@ -127,13 +135,16 @@ func (m *ApiVersionsRequest) DecodeWith(src []byte, version int16, flags kwire.D
 	return d.End(src, i, &apiVersionsRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ApiVersionsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 2 {
+	if version <= 2 { // not flexible
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = append(e.CompactStringLen(b, len(m.ClientSoftwareName), "ClientSoftwareName"), m.ClientSoftwareName...)
 	b = append(e.CompactStringLen(b, len(m.ClientSoftwareVersion), "ClientSoftwareVersion"), m.ClientSoftwareVersion...)
 	if version >= 5 {
@@ -143,6 +154,8 @@ func (m *ApiVersionsRequest) encode(e *codec.Encoder, b []byte, version int16) [
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ApiVersionsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 3)
 	if version >= 3 {

@@ -43,11 +43,11 @@ import (
 //
 //	field                   versions  wire type
 //	ErrorCode               0+        int16
-//	ApiKeys                 0+        []ApiVersion
+//	ApiKeys                 0+        []ApiVersionsResponseApiVersion
 //	ThrottleTimeMs          1+        int32
-//	SupportedFeatures       3+        []SupportedFeatureKey, tag 0
+//	SupportedFeatures       3+        []ApiVersionsResponseSupportedFeatureKey, tag 0
 //	FinalizedFeaturesEpoch  3+        int64, tag 1
-//	FinalizedFeatures       3+        []FinalizedFeatureKey, tag 2
+//	FinalizedFeatures       3+        []ApiVersionsResponseFinalizedFeatureKey, tag 2
 //	ZkMigrationReady        3+        bool, tag 3
 type ApiVersionsResponse struct {
 	// Error code of the request; 0 means success. With UNSUPPORTED_VERSION the
@@ -60,35 +60,35 @@ type ApiVersionsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
 	//
-	// Versions 1+ (omitted in others).
+	// Versions 1+ (silently omitted in others).
 	ThrottleTimeMs int32
 
 	// Features that this server supports and their levels (KIP-584). Up to
 	// version 3, features whose MinVersion is 0 are omitted.
 	//
-	// Versions 3+ (omitted in others).
+	// Versions 3+ (silently omitted in others).
 	SupportedFeatures []ApiVersionsResponseSupportedFeatureKey
 
 	// Epoch of FinalizedFeatures; a list with a higher epoch is newer. It can
 	// rise without a change to the list, because KRaft servers use an offset of
 	// the metadata log. -1 when it is unknown.
 	//
-	// Versions 3+ (omitted in others), default -1.
+	// Versions 3+ (silently omitted in others), default -1.
 	FinalizedFeaturesEpoch int64
 
 	// Features that are enabled in the cluster and their levels (KIP-584).
 	// Valid only if FinalizedFeaturesEpoch is not -1.
 	//
-	// Versions 3+ (omitted in others).
+	// Versions 3+ (silently omitted in others).
 	FinalizedFeatures []ApiVersionsResponseFinalizedFeatureKey
 
 	// True when a KRaft controller is set up to take over the metadata from
 	// ZooKeeper (KIP-866); unused since Kafka 4.0, which has no ZooKeeper mode.
 	//
-	// Versions 3+ (omitted in others).
+	// Versions 3+ (silently omitted in others).
 	ZkMigrationReady bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ApiVersionsResponseApiVersion is an element of ApiVersionsResponse.ApiKeys.
@@ -109,7 +109,7 @@ type ApiVersionsResponseApiVersion struct {
 	// Newest version of the API that the server supports.
 	MaxVersion int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ApiVersionsResponseSupportedFeatureKey is an element of
@@ -135,7 +135,7 @@ type ApiVersionsResponseSupportedFeatureKey struct {
 	// Versions 3+.
 	MaxVersion int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ApiVersionsResponseFinalizedFeatureKey is an element of
@@ -162,7 +162,7 @@ type ApiVersionsResponseFinalizedFeatureKey struct {
 	// Versions 3+.
 	MinVersionLevel int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewApiVersionsResponse returns an ApiVersionsResponse with all fields set to
@@ -193,6 +193,39 @@ func (m *ApiVersionsResponse) SetDefaults() {
 	}
 }
 
+// FindApiKey returns the first element of ApiKeys with the given key, or nil
+// if there is none. It uses linear search.
+func (m *ApiVersionsResponse) FindApiKey(apiKey int16) *ApiVersionsResponseApiVersion {
+	for i := range m.ApiKeys {
+		if e := &m.ApiKeys[i]; e.ApiKey == apiKey {
+			return e
+		}
+	}
+	return nil
+}
+
+// FindSupportedFeature returns the first element of SupportedFeatures with the
+// given key, or nil if there is none. It uses linear search.
+func (m *ApiVersionsResponse) FindSupportedFeature(name string) *ApiVersionsResponseSupportedFeatureKey {
+	for i := range m.SupportedFeatures {
+		if e := &m.SupportedFeatures[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
+// FindFinalizedFeature returns the first element of FinalizedFeatures with the
+// given key, or nil if there is none. It uses linear search.
+func (m *ApiVersionsResponse) FindFinalizedFeature(name string) *ApiVersionsResponseFinalizedFeatureKey {
+	for i := range m.FinalizedFeatures {
+		if e := &m.FinalizedFeatures[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ApiVersionsResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 5 {
@@ -213,7 +246,7 @@ func (m *ApiVersionsResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ApiVersionsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&apiVersionsResponseInfo, version, m == nil)
@@ -258,9 +291,11 @@ func (m *ApiVersionsResponseFinalizedFeatureKey) SetDefaults() {
 	*m = ApiVersionsResponseFinalizedFeatureKey{}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ApiVersionsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 2 {
+	if version <= 2 { // not flexible
 		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+
 		b = codec.AppendClassicLen(b, len(m.ApiKeys))
 		for j, list := 0, m.ApiKeys; j < len(list); j++ {
 			elem := &list[j]
@@ -269,10 +304,12 @@ func (m *ApiVersionsResponse) encode(e *codec.Encoder, b []byte, version int16) 
 			binary.BigEndian.PutUint16(p, uint16(elem.ApiKey))
 			binary.BigEndian.PutUint16(p[2:], uint16(elem.MinVersion))
 			binary.BigEndian.PutUint16(p[4:], uint16(elem.MaxVersion))
+
 			if !elem.UnknownTags.IsEmpty() {
 				return e.InElement(e.NotFlexible(), "ApiKeys", j)
 			}
 		}
+
 		if version >= 1 {
 			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 		}
@@ -281,7 +318,10 @@ func (m *ApiVersionsResponse) encode(e *codec.Encoder, b []byte, version int16) 
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+
 	b = codec.AppendCompactLen(b, len(m.ApiKeys))
 	for j, list := 0, m.ApiKeys; j < len(list); j++ {
 		elem := &list[j]
@@ -290,19 +330,24 @@ func (m *ApiVersionsResponse) encode(e *codec.Encoder, b []byte, version int16) 
 		binary.BigEndian.PutUint16(p, uint16(elem.ApiKey))
 		binary.BigEndian.PutUint16(p[2:], uint16(elem.MinVersion))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.MaxVersion))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "ApiKeys", j)
 		}
 	}
+
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	if len(m.SupportedFeatures) != 0 || m.FinalizedFeaturesEpoch != -1 || len(m.FinalizedFeatures) != 0 || m.ZkMigrationReady || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *ApiVersionsResponse) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if len(m.SupportedFeatures) != 0 {
@@ -318,6 +363,7 @@ func (m *ApiVersionsResponse) encodeTags(e *codec.Encoder, b []byte, version int
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if len(m.SupportedFeatures) != 0 {
 		b, start = e.BeginTag(b, 0)
@@ -355,18 +401,22 @@ func (m *ApiVersionsResponse) encodeTags(e *codec.Encoder, b []byte, version int
 		b = append(b, codec.BoolByte(m.ZkMigrationReady))
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 4 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 4)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ApiVersionsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 3)
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-	n, i := d.ArrayLen(b, i, form, 6, "ApiKeys")
+
+	n, i := d.ArrayLen(b, i, form, 6, "ApiKeys") // 6 is a lower bound on an element's size
 	if n > cap(m.ApiKeys) || m.ApiKeys == nil {
 		m.ApiKeys = make([]ApiVersionsResponseApiVersion, n)
 	}
 	m.ApiKeys = m.ApiKeys[:n]
-	if version <= 2 {
+	if version <= 2 { // not flexible
 		for j, list := 0, m.ApiKeys; j < len(list); j++ {
 			elem := &list[j]
 			if len(b)-i < 6 {
@@ -377,6 +427,7 @@ func (m *ApiVersionsResponse) decode(d *codec.Decoder, b []byte, i int, version 
 			elem.MinVersion = int16(binary.BigEndian.Uint16(p[2:]))
 			elem.MaxVersion = int16(binary.BigEndian.Uint16(p[4:]))
 			i += 6
+
 			codec.DropTags(&elem.UnknownTags)
 		}
 	} else {
@@ -390,13 +441,15 @@ func (m *ApiVersionsResponse) decode(d *codec.Decoder, b []byte, i int, version 
 			elem.MinVersion = int16(binary.BigEndian.Uint16(p[2:]))
 			elem.MaxVersion = int16(binary.BigEndian.Uint16(p[4:]))
 			i += 6
+
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "ApiKeys", j)
 			}
 		}
 	}
+
 	if version >= 1 {
 		m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	} else {
@@ -408,6 +461,7 @@ func (m *ApiVersionsResponse) decode(d *codec.Decoder, b []byte, i int, version 
 		m.FinalizedFeatures = nil
 		m.ZkMigrationReady = false
 	}
+
 	if version <= 2 {
 		m.UnknownTags = kwire.Tags{}
 		return i
@@ -417,22 +471,24 @@ func (m *ApiVersionsResponse) decode(d *codec.Decoder, b []byte, i int, version 
 		m.FinalizedFeaturesEpoch = -1
 		m.FinalizedFeatures = nil
 		m.ZkMigrationReady = false
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *ApiVersionsResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
 	var found [4]bool
 	var n int
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
 			found[0], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 6, "SupportedFeatures")
+			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 6, "SupportedFeatures") // 6 is a lower bound on an element's size
 			if n > cap(m.SupportedFeatures) || m.SupportedFeatures == nil {
 				m.SupportedFeatures = make([]ApiVersionsResponseSupportedFeatureKey, n)
 			}
@@ -449,7 +505,7 @@ func (m *ApiVersionsResponse) decodeTags(d *codec.Decoder, b []byte, i int, vers
 			t.Done(i, "FinalizedFeaturesEpoch")
 		case 2:
 			found[2], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 6, "FinalizedFeatures")
+			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 6, "FinalizedFeatures") // 6 is a lower bound on an element's size
 			if n > cap(m.FinalizedFeatures) || m.FinalizedFeatures == nil {
 				m.FinalizedFeatures = make([]ApiVersionsResponseFinalizedFeatureKey, n)
 			}
@@ -468,6 +524,7 @@ func (m *ApiVersionsResponse) decodeTags(d *codec.Decoder, b []byte, i int, vers
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.SupportedFeatures = nil
 	}
@@ -485,15 +542,18 @@ func (m *ApiVersionsResponse) decodeTags(d *codec.Decoder, b []byte, i int, vers
 
 func (m *ApiVersionsResponseSupportedFeatureKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.Extend(b, 4)
 	p := b[len(b)-4:]
 	binary.BigEndian.PutUint16(p, uint16(m.MinVersion))
 	binary.BigEndian.PutUint16(p[2:], uint16(m.MaxVersion))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *ApiVersionsResponseSupportedFeatureKey) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
+
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "MinVersion:2 MaxVersion:2")
 	}
@@ -501,20 +561,24 @@ func (m *ApiVersionsResponseSupportedFeatureKey) decode(d *codec.Decoder, b []by
 	m.MinVersion = int16(binary.BigEndian.Uint16(p))
 	m.MaxVersion = int16(binary.BigEndian.Uint16(p[2:]))
 	i += 4
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *ApiVersionsResponseFinalizedFeatureKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.Extend(b, 4)
 	p := b[len(b)-4:]
 	binary.BigEndian.PutUint16(p, uint16(m.MaxVersionLevel))
 	binary.BigEndian.PutUint16(p[2:], uint16(m.MinVersionLevel))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *ApiVersionsResponseFinalizedFeatureKey) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
+
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "MaxVersionLevel:2 MinVersionLevel:2")
 	}
@@ -522,5 +586,6 @@ func (m *ApiVersionsResponseFinalizedFeatureKey) decode(d *codec.Decoder, b []by
 	m.MaxVersionLevel = int16(binary.BigEndian.Uint16(p))
 	m.MinVersionLevel = int16(binary.BigEndian.Uint16(p[2:]))
 	i += 4
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -21,7 +21,7 @@ import (
 //	field        versions  wire type
 //	BrokerId     0+        int32
 //	BrokerEpoch  0+        int64
-//	Directories  0+        []DirectoryData
+//	Directories  0+        []AssignReplicasToDirsRequestDirectoryData
 type AssignReplicasToDirsRequest struct {
 	// Node ID of the broker that holds the replicas.
 	BrokerId int32
@@ -35,7 +35,7 @@ type AssignReplicasToDirsRequest struct {
 	// Replicas to report, grouped by log directory.
 	Directories []AssignReplicasToDirsRequestDirectoryData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AssignReplicasToDirsRequestDirectoryData is an element of
@@ -43,7 +43,7 @@ type AssignReplicasToDirsRequest struct {
 //
 //	field   versions  wire type
 //	Id      0+        uuid
-//	Topics  0+        []TopicData
+//	Topics  0+        []AssignReplicasToDirsRequestTopicData
 type AssignReplicasToDirsRequestDirectoryData struct {
 	// UUID of the log directory, from its meta.properties file (KIP-858).
 	Id kwire.UUID
@@ -51,7 +51,7 @@ type AssignReplicasToDirsRequestDirectoryData struct {
 	// Replicas in this directory, grouped by topic.
 	Topics []AssignReplicasToDirsRequestTopicData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AssignReplicasToDirsRequestTopicData is an element of
@@ -59,7 +59,7 @@ type AssignReplicasToDirsRequestDirectoryData struct {
 //
 //	field       versions  wire type
 //	TopicId     0+        uuid
-//	Partitions  0+        []PartitionData
+//	Partitions  0+        []AssignReplicasToDirsRequestPartitionData
 type AssignReplicasToDirsRequestTopicData struct {
 	// UUID of the topic; a topic that is deleted and created again gets a new
 	// one (KIP-516).
@@ -68,7 +68,7 @@ type AssignReplicasToDirsRequestTopicData struct {
 	// Partitions of this topic whose replica lies in the directory.
 	Partitions []AssignReplicasToDirsRequestPartitionData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AssignReplicasToDirsRequestPartitionData is an element of
@@ -80,7 +80,7 @@ type AssignReplicasToDirsRequestPartitionData struct {
 	// Partition number within the topic, counted from 0.
 	PartitionIndex int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAssignReplicasToDirsRequest returns an AssignReplicasToDirsRequest with
@@ -112,6 +112,12 @@ func (m *AssignReplicasToDirsRequest) SetDefaults() {
 	}
 }
 
+// NewResponse returns the response to this request: an
+// AssignReplicasToDirsResponse with all fields set to their defaults.
+func (*AssignReplicasToDirsRequest) NewResponse() *AssignReplicasToDirsResponse {
+	return NewAssignReplicasToDirsResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *AssignReplicasToDirsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -132,7 +138,7 @@ func (m *AssignReplicasToDirsRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AssignReplicasToDirsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&assignReplicasToDirsRequestInfo, version, m == nil)
@@ -180,33 +186,40 @@ func (m *AssignReplicasToDirsRequestPartitionData) SetDefaults() {
 }
 
 // assignReplicasToDirsRequestSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type assignReplicasToDirsRequestSlabs struct {
 	assignReplicasToDirsRequestPartitionDataList codec.Slab[AssignReplicasToDirsRequestPartitionData]
 	assignReplicasToDirsRequestTopicDataList     codec.Slab[AssignReplicasToDirsRequestTopicData]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AssignReplicasToDirsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
 	p := b[len(b)-12:]
 	binary.BigEndian.PutUint32(p, uint32(m.BrokerId))
 	binary.BigEndian.PutUint64(p[4:], uint64(m.BrokerEpoch))
+
 	b = codec.AppendCompactLen(b, len(m.Directories))
 	for j := range m.Directories {
 		if b = m.Directories[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Directories", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AssignReplicasToDirsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *assignReplicasToDirsRequestSlabs) int {
 	m.BrokerId, i = d.Int32(b, i, "BrokerId")
 	m.BrokerEpoch, i = d.Int64(b, i, "BrokerEpoch")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Directories")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Directories") // 18 is a lower bound on an element's size
 	if n > cap(m.Directories) || m.Directories == nil {
 		m.Directories = codec.MakeOuter[AssignReplicasToDirsRequestDirectoryData](n, &slabs.assignReplicasToDirsRequestTopicDataList)
 	} else if n > len(m.Directories) {
-		clear(m.Directories[len(m.Directories):n])
+		clear(m.Directories[len(m.Directories):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Directories = m.Directories[:n]
 	for j := range m.Directories {
@@ -214,66 +227,74 @@ func (m *AssignReplicasToDirsRequest) decode(d *codec.Decoder, b []byte, i int, 
 			return d.InElement(i, "Directories", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *AssignReplicasToDirsRequestDirectoryData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.Id[:]...)
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
 		if b = m.Topics[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *AssignReplicasToDirsRequestDirectoryData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *assignReplicasToDirsRequestSlabs, groups int) int {
+func (m *AssignReplicasToDirsRequestDirectoryData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *assignReplicasToDirsRequestSlabs, remaining int) int {
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "Id:16")
 	}
 	m.Id = kwire.UUID(b[i:])
 	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.assignReplicasToDirsRequestTopicDataList.Make(n, groups, (len(b)-i)/18)
+		m.Topics = slabs.assignReplicasToDirsRequestTopicDataList.Make(n, remaining, (len(b)-i)/18)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	topicsLeft := codec.Groups(groups, len(m.Topics))
+	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, topicsLeft-j); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *AssignReplicasToDirsRequestTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = binary.BigEndian.AppendUint32(b, uint32(elem.PartitionIndex))
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *AssignReplicasToDirsRequestTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *assignReplicasToDirsRequestSlabs, groups int) int {
+func (m *AssignReplicasToDirsRequestTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *assignReplicasToDirsRequestSlabs, remaining int) int {
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Partitions") // 5 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.assignReplicasToDirsRequestPartitionDataList.Make(n, groups, (len(b)-i)/5)
+		m.Partitions = slabs.assignReplicasToDirsRequestPartitionDataList.Make(n, remaining, (len(b)-i)/5)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -283,11 +304,13 @@ func (m *AssignReplicasToDirsRequestTopicData) decode(d *codec.Decoder, b []byte
 		}
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(b[i:]))
 		i += 4
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -18,7 +18,7 @@ import (
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
 //	ErrorCode       0+        int16
-//	Directories     0+        []DirectoryData
+//	Directories     0+        []AssignReplicasToDirsResponseDirectoryData
 type AssignReplicasToDirsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -31,7 +31,7 @@ type AssignReplicasToDirsResponse struct {
 	// Outcome of the report, grouped by log directory.
 	Directories []AssignReplicasToDirsResponseDirectoryData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AssignReplicasToDirsResponseDirectoryData is an element of
@@ -39,7 +39,7 @@ type AssignReplicasToDirsResponse struct {
 //
 //	field   versions  wire type
 //	Id      0+        uuid
-//	Topics  0+        []TopicData
+//	Topics  0+        []AssignReplicasToDirsResponseTopicData
 type AssignReplicasToDirsResponseDirectoryData struct {
 	// UUID of the log directory, from its meta.properties file (KIP-858).
 	Id kwire.UUID
@@ -47,7 +47,7 @@ type AssignReplicasToDirsResponseDirectoryData struct {
 	// Outcome for the replicas in this directory, grouped by topic.
 	Topics []AssignReplicasToDirsResponseTopicData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AssignReplicasToDirsResponseTopicData is an element of
@@ -55,7 +55,7 @@ type AssignReplicasToDirsResponseDirectoryData struct {
 //
 //	field       versions  wire type
 //	TopicId     0+        uuid
-//	Partitions  0+        []PartitionData
+//	Partitions  0+        []AssignReplicasToDirsResponsePartitionData
 type AssignReplicasToDirsResponseTopicData struct {
 	// UUID of the topic; a topic that is deleted and created again gets a new
 	// one (KIP-516).
@@ -64,7 +64,7 @@ type AssignReplicasToDirsResponseTopicData struct {
 	// Outcome for each partition of this topic.
 	Partitions []AssignReplicasToDirsResponsePartitionData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // AssignReplicasToDirsResponsePartitionData is an element of
@@ -80,7 +80,7 @@ type AssignReplicasToDirsResponsePartitionData struct {
 	// Error code for this partition only; 0 means success.
 	ErrorCode kerror.Code
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAssignReplicasToDirsResponse returns an AssignReplicasToDirsResponse with
@@ -125,7 +125,7 @@ func (m *AssignReplicasToDirsResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AssignReplicasToDirsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&assignReplicasToDirsResponseInfo, version, m == nil)
@@ -173,33 +173,40 @@ func (m *AssignReplicasToDirsResponsePartitionData) SetDefaults() {
 }
 
 // assignReplicasToDirsResponseSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type assignReplicasToDirsResponseSlabs struct {
 	assignReplicasToDirsResponsePartitionDataList codec.Slab[AssignReplicasToDirsResponsePartitionData]
 	assignReplicasToDirsResponseTopicDataList     codec.Slab[AssignReplicasToDirsResponseTopicData]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AssignReplicasToDirsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = codec.AppendCompactLen(b, len(m.Directories))
 	for j := range m.Directories {
 		if b = m.Directories[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Directories", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AssignReplicasToDirsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *assignReplicasToDirsResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Directories")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Directories") // 18 is a lower bound on an element's size
 	if n > cap(m.Directories) || m.Directories == nil {
 		m.Directories = codec.MakeOuter[AssignReplicasToDirsResponseDirectoryData](n, &slabs.assignReplicasToDirsResponseTopicDataList)
 	} else if n > len(m.Directories) {
-		clear(m.Directories[len(m.Directories):n])
+		clear(m.Directories[len(m.Directories):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Directories = m.Directories[:n]
 	for j := range m.Directories {
@@ -207,44 +214,50 @@ func (m *AssignReplicasToDirsResponse) decode(d *codec.Decoder, b []byte, i int,
 			return d.InElement(i, "Directories", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *AssignReplicasToDirsResponseDirectoryData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.Id[:]...)
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
 		if b = m.Topics[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *AssignReplicasToDirsResponseDirectoryData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *assignReplicasToDirsResponseSlabs, groups int) int {
+func (m *AssignReplicasToDirsResponseDirectoryData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *assignReplicasToDirsResponseSlabs, remaining int) int {
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "Id:16")
 	}
 	m.Id = kwire.UUID(b[i:])
 	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.assignReplicasToDirsResponseTopicDataList.Make(n, groups, (len(b)-i)/18)
+		m.Topics = slabs.assignReplicasToDirsResponseTopicDataList.Make(n, remaining, (len(b)-i)/18)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	topicsLeft := codec.Groups(groups, len(m.Topics))
+	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, topicsLeft-j); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *AssignReplicasToDirsResponseTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
@@ -252,24 +265,27 @@ func (m *AssignReplicasToDirsResponseTopicData) encode(e *codec.Encoder, b []byt
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *AssignReplicasToDirsResponseTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *assignReplicasToDirsResponseSlabs, groups int) int {
+func (m *AssignReplicasToDirsResponseTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *assignReplicasToDirsResponseSlabs, remaining int) int {
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Partitions") // 7 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.assignReplicasToDirsResponsePartitionDataList.Make(n, groups, (len(b)-i)/7)
+		m.Partitions = slabs.assignReplicasToDirsResponsePartitionDataList.Make(n, remaining, (len(b)-i)/7)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -281,11 +297,13 @@ func (m *AssignReplicasToDirsResponseTopicData) decode(d *codec.Decoder, b []byt
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 		i += 6
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -24,8 +24,8 @@ import (
 //	field            versions  wire type
 //	ClusterId        0+        string, nullable
 //	VoterId          1+        int32
-//	Topics           0+        []TopicData
-//	LeaderEndpoints  1+        []LeaderEndpoint
+//	Topics           0+        []BeginQuorumEpochRequestTopicData
+//	LeaderEndpoints  1+        []BeginQuorumEpochRequestLeaderEndpoint
 type BeginQuorumEpochRequest struct {
 	// ID of the cluster that the sender expects, which must be the receiver's
 	// cluster; null skips the check.
@@ -36,7 +36,7 @@ type BeginQuorumEpochRequest struct {
 	// Node ID of the voter that the request is meant for; -1 when not given
 	// (KIP-853).
 	//
-	// Versions 1+ (omitted in others), default -1.
+	// Versions 1+ (silently omitted in others), default -1.
 	VoterId int32
 
 	// Elections to announce; in practice only the metadata topic
@@ -45,10 +45,10 @@ type BeginQuorumEpochRequest struct {
 
 	// Addresses of the leader, one entry per listener (KIP-853).
 	//
-	// Versions 1+ (omitted in others).
+	// Versions 1+ (silently omitted in others).
 	LeaderEndpoints []BeginQuorumEpochRequestLeaderEndpoint
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // BeginQuorumEpochRequestTopicData is an element of
@@ -56,7 +56,7 @@ type BeginQuorumEpochRequest struct {
 //
 //	field       versions  wire type
 //	TopicName   0+        string
-//	Partitions  0+        []PartitionData
+//	Partitions  0+        []BeginQuorumEpochRequestPartitionData
 type BeginQuorumEpochRequestTopicData struct {
 	// Name of the topic that this entry describes.
 	TopicName string
@@ -65,7 +65,7 @@ type BeginQuorumEpochRequestTopicData struct {
 	// partition 0.
 	Partitions []BeginQuorumEpochRequestPartitionData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // BeginQuorumEpochRequestPartitionData is an element of
@@ -83,7 +83,7 @@ type BeginQuorumEpochRequestPartitionData struct {
 	// UUID of the log directory of the voter that the request is meant for;
 	// zero when not given (KIP-853).
 	//
-	// Versions 1+ (omitted in others).
+	// Versions 1+ (silently omitted in others).
 	VoterDirectoryId kwire.UUID
 
 	// Node ID of the voter that won the election.
@@ -92,7 +92,7 @@ type BeginQuorumEpochRequestPartitionData struct {
 	// Epoch that started with the election; it is higher than all earlier ones.
 	LeaderEpoch int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // BeginQuorumEpochRequestLeaderEndpoint is an element of
@@ -118,7 +118,7 @@ type BeginQuorumEpochRequestLeaderEndpoint struct {
 	// Versions 1+.
 	Port uint16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewBeginQuorumEpochRequest returns a BeginQuorumEpochRequest with all fields
@@ -150,6 +150,23 @@ func (m *BeginQuorumEpochRequest) SetDefaults() {
 	}
 }
 
+// FindLeaderEndpoint returns the first element of LeaderEndpoints with the
+// given key, or nil if there is none. It uses linear search.
+func (m *BeginQuorumEpochRequest) FindLeaderEndpoint(name string) *BeginQuorumEpochRequestLeaderEndpoint {
+	for i := range m.LeaderEndpoints {
+		if e := &m.LeaderEndpoints[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
+// NewResponse returns the response to this request: a BeginQuorumEpochResponse
+// with all fields set to their defaults.
+func (*BeginQuorumEpochRequest) NewResponse() *BeginQuorumEpochResponse {
+	return NewBeginQuorumEpochResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *BeginQuorumEpochRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 1 {
@@ -170,7 +187,7 @@ func (m *BeginQuorumEpochRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *BeginQuorumEpochRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&beginQuorumEpochRequestInfo, version, m == nil)
@@ -214,14 +231,17 @@ func (m *BeginQuorumEpochRequestLeaderEndpoint) SetDefaults() {
 	*m = BeginQuorumEpochRequestLeaderEndpoint{}
 }
 
-// beginQuorumEpochRequestSlabs batches the allocations of nested slices.
+// beginQuorumEpochRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type beginQuorumEpochRequestSlabs struct {
 	beginQuorumEpochRequestPartitionDataList codec.Slab[BeginQuorumEpochRequestPartitionData]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *BeginQuorumEpochRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version == 0 {
+	if version == 0 { // not flexible
 		b = e.ClassicNullString(b, m.ClusterId, "ClusterId")
+
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		if e.Failed() {
 			return b
@@ -231,13 +251,17 @@ func (m *BeginQuorumEpochRequest) encode(e *codec.Encoder, b []byte, version int
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = e.CompactNullString(b, m.ClusterId, "ClusterId")
 	b = binary.BigEndian.AppendUint32(b, uint32(m.VoterId))
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -247,6 +271,7 @@ func (m *BeginQuorumEpochRequest) encode(e *codec.Encoder, b []byte, version int
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.LeaderEndpoints))
 	for j, list := 0, m.LeaderEndpoints; j < len(list); j++ {
 		elem := &list[j]
@@ -258,9 +283,12 @@ func (m *BeginQuorumEpochRequest) encode(e *codec.Encoder, b []byte, version int
 			return e.InElement(b, "LeaderEndpoints", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *BeginQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *beginQuorumEpochRequestSlabs) int {
 	form := codec.FormOf(version >= 1)
 	i = d.NullString(b, i, form, &m.ClusterId, "ClusterId")
@@ -269,14 +297,15 @@ func (m *BeginQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, vers
 	} else {
 		m.VoterId = -1
 	}
-	n, i := d.ArrayLen(b, i, form, 3, "Topics")
+
+	n, i := d.ArrayLen(b, i, form, 3, "Topics") // 3 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[BeginQuorumEpochRequestTopicData](n, &slabs.beginQuorumEpochRequestPartitionDataList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	if version == 0 {
+	if version == 0 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 				return d.InElement(i, "Topics", j)
@@ -289,8 +318,9 @@ func (m *BeginQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, vers
 			}
 		}
 	}
+
 	if version >= 1 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "LeaderEndpoints")
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "LeaderEndpoints") // 5 is a lower bound on an element's size
 		if n > cap(m.LeaderEndpoints) || m.LeaderEndpoints == nil {
 			m.LeaderEndpoints = make([]BeginQuorumEpochRequestLeaderEndpoint, n)
 		}
@@ -299,13 +329,15 @@ func (m *BeginQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, vers
 			elem := &list[j]
 			i = d.CompactString(b, i, &elem.Name, "Name")
 			i = d.CompactString(b, i, &elem.Host, "Host")
+
 			if i < 0 || len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "Port:2"), "LeaderEndpoints", j)
 			}
 			elem.Port = binary.BigEndian.Uint16(b[i:])
 			i += 2
+
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "LeaderEndpoints", j)
 			}
@@ -313,11 +345,14 @@ func (m *BeginQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, vers
 	} else {
 		m.LeaderEndpoints = nil
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 1.
 func (m *BeginQuorumEpochRequestTopicData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
+
 	b = codec.AppendClassicLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -329,21 +364,25 @@ func (m *BeginQuorumEpochRequestTopicData) encodeClassic(e *codec.Encoder, b []b
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint32(p[4:], uint32(elem.LeaderId))
 		binary.BigEndian.PutUint32(p[8:], uint32(elem.LeaderEpoch))
+
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *BeginQuorumEpochRequestTopicData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *beginQuorumEpochRequestSlabs, groups int) int {
+// decodeClassic is for versions before 1.
+func (m *BeginQuorumEpochRequestTopicData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *beginQuorumEpochRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.TopicName, "TopicName")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 12, "Partitions")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 12, "Partitions") // 12 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.beginQuorumEpochRequestPartitionDataList.Make(n, groups, (len(b)-i)/12)
+		m.Partitions = slabs.beginQuorumEpochRequestPartitionDataList.Make(n, remaining, (len(b)-i)/12)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -356,15 +395,19 @@ func (m *BeginQuorumEpochRequestTopicData) decodeClassic(d *codec.Decoder, b []b
 		elem.LeaderId = int32(binary.BigEndian.Uint32(p[4:]))
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[8:]))
 		i += 12
+
 		elem.VoterDirectoryId = kwire.UUID{}
 		codec.DropTags(&elem.UnknownTags)
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 1 and later.
 func (m *BeginQuorumEpochRequestTopicData) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -377,20 +420,24 @@ func (m *BeginQuorumEpochRequestTopicData) encodeFlexible(e *codec.Encoder, b []
 		copy(p[4:], elem.VoterDirectoryId[:])
 		binary.BigEndian.PutUint32(p[20:], uint32(elem.LeaderId))
 		binary.BigEndian.PutUint32(p[24:], uint32(elem.LeaderEpoch))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *BeginQuorumEpochRequestTopicData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *beginQuorumEpochRequestSlabs, groups int) int {
+// decodeFlexible is for version 1 and later.
+func (m *BeginQuorumEpochRequestTopicData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *beginQuorumEpochRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 29, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 29, "Partitions") // 29 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.beginQuorumEpochRequestPartitionDataList.Make(n, groups, (len(b)-i)/29)
+		m.Partitions = slabs.beginQuorumEpochRequestPartitionDataList.Make(n, remaining, (len(b)-i)/29)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -404,11 +451,13 @@ func (m *BeginQuorumEpochRequestTopicData) decodeFlexible(d *codec.Decoder, b []
 		elem.LeaderId = int32(binary.BigEndian.Uint32(p[20:]))
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[24:]))
 		i += 28
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -20,8 +20,8 @@ import (
 //
 //	field          versions  wire type
 //	ErrorCode      0+        int16
-//	Topics         0+        []TopicData
-//	NodeEndpoints  1+        []NodeEndpoint, tag 0
+//	Topics         0+        []BeginQuorumEpochResponseTopicData
+//	NodeEndpoints  1+        []BeginQuorumEpochResponseNodeEndpoint, tag 0
 type BeginQuorumEpochResponse struct {
 	// Error code that applies to the request as a whole; 0 means success.
 	ErrorCode kerror.Code
@@ -34,7 +34,7 @@ type BeginQuorumEpochResponse struct {
 	// Versions 1+.
 	NodeEndpoints []BeginQuorumEpochResponseNodeEndpoint
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // BeginQuorumEpochResponseTopicData is an element of
@@ -42,7 +42,7 @@ type BeginQuorumEpochResponse struct {
 //
 //	field       versions  wire type
 //	TopicName   0+        string
-//	Partitions  0+        []PartitionData
+//	Partitions  0+        []BeginQuorumEpochResponsePartitionData
 type BeginQuorumEpochResponseTopicData struct {
 	// Name of the topic that this entry describes.
 	TopicName string
@@ -50,7 +50,7 @@ type BeginQuorumEpochResponseTopicData struct {
 	// Answer for each partition of this topic.
 	Partitions []BeginQuorumEpochResponsePartitionData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // BeginQuorumEpochResponsePartitionData is an element of
@@ -74,7 +74,7 @@ type BeginQuorumEpochResponsePartitionData struct {
 	// Highest leader epoch that the voter has seen.
 	LeaderEpoch int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // BeginQuorumEpochResponseNodeEndpoint is an element of
@@ -100,7 +100,7 @@ type BeginQuorumEpochResponseNodeEndpoint struct {
 	// Versions 1+.
 	Port uint16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewBeginQuorumEpochResponse returns a BeginQuorumEpochResponse with all
@@ -123,6 +123,17 @@ func (*BeginQuorumEpochResponse) Info() kwire.Info { return beginQuorumEpochResp
 // SetDefaults sets all fields to their defaults.
 func (m *BeginQuorumEpochResponse) SetDefaults() { *m = BeginQuorumEpochResponse{} }
 
+// FindNodeEndpoint returns the first element of NodeEndpoints with the given
+// key, or nil if there is none. It uses linear search.
+func (m *BeginQuorumEpochResponse) FindNodeEndpoint(nodeId int32) *BeginQuorumEpochResponseNodeEndpoint {
+	for i := range m.NodeEndpoints {
+		if e := &m.NodeEndpoints[i]; e.NodeId == nodeId {
+			return e
+		}
+	}
+	return nil
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *BeginQuorumEpochResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 1 {
@@ -143,7 +154,7 @@ func (m *BeginQuorumEpochResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *BeginQuorumEpochResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&beginQuorumEpochResponseInfo, version, m == nil)
@@ -187,20 +198,24 @@ func (m *BeginQuorumEpochResponseNodeEndpoint) SetDefaults() {
 	*m = BeginQuorumEpochResponseNodeEndpoint{}
 }
 
-// beginQuorumEpochResponseSlabs batches the allocations of nested slices.
+// beginQuorumEpochResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type beginQuorumEpochResponseSlabs struct {
 	beginQuorumEpochResponsePartitionDataList codec.Slab[BeginQuorumEpochResponsePartitionData]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *BeginQuorumEpochResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version == 0 {
+	if version == 0 { // not flexible
 		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		if len(m.NodeEndpoints) != 0 {
 			return e.NotInVersion("NodeEndpoints")
 		}
@@ -209,25 +224,32 @@ func (m *BeginQuorumEpochResponse) encode(e *codec.Encoder, b []byte, version in
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
 		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	if len(m.NodeEndpoints) != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *BeginQuorumEpochResponse) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if len(m.NodeEndpoints) != 0 {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if len(m.NodeEndpoints) != 0 {
 		b, start = e.BeginTag(b, 0)
@@ -242,20 +264,24 @@ func (m *BeginQuorumEpochResponse) encodeTags(e *codec.Encoder, b []byte, versio
 		}
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *BeginQuorumEpochResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *beginQuorumEpochResponseSlabs) int {
 	form := codec.FormOf(version >= 1)
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-	n, i := d.ArrayLen(b, i, form, 3, "Topics")
+
+	n, i := d.ArrayLen(b, i, form, 3, "Topics") // 3 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[BeginQuorumEpochResponseTopicData](n, &slabs.beginQuorumEpochResponsePartitionDataList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	if version == 0 {
+	if version == 0 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 				return d.InElement(i, "Topics", j)
@@ -268,31 +294,35 @@ func (m *BeginQuorumEpochResponse) decode(d *codec.Decoder, b []byte, i int, ver
 			}
 		}
 	}
+
 	if version == 0 {
 		m.NodeEndpoints = nil
 	}
+
 	if version == 0 {
 		m.UnknownTags = kwire.Tags{}
 		return i
 	}
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.NodeEndpoints = nil
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *BeginQuorumEpochResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *beginQuorumEpochResponseSlabs) int {
 	var found [1]bool
 	var n int
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
 			found[0], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 8, "NodeEndpoints")
+			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 8, "NodeEndpoints") // 8 is a lower bound on an element's size
 			d.ExpectTopics(n)
 			if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
 				m.NodeEndpoints = make([]BeginQuorumEpochResponseNodeEndpoint, n)
@@ -308,14 +338,17 @@ func (m *BeginQuorumEpochResponse) decodeTags(d *codec.Decoder, b []byte, i int,
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.NodeEndpoints = nil
 	}
 	return t.End(d)
 }
 
+// encodeClassic is for versions before 1.
 func (m *BeginQuorumEpochResponseTopicData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
+
 	b = codec.AppendClassicLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -328,21 +361,25 @@ func (m *BeginQuorumEpochResponseTopicData) encodeClassic(e *codec.Encoder, b []
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
 		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderId))
 		binary.BigEndian.PutUint32(p[10:], uint32(elem.LeaderEpoch))
+
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *BeginQuorumEpochResponseTopicData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *beginQuorumEpochResponseSlabs, groups int) int {
+// decodeClassic is for versions before 1.
+func (m *BeginQuorumEpochResponseTopicData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *beginQuorumEpochResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.TopicName, "TopicName")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Partitions")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Partitions") // 14 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.beginQuorumEpochResponsePartitionDataList.Make(n, groups, (len(b)-i)/14)
+		m.Partitions = slabs.beginQuorumEpochResponsePartitionDataList.Make(n, remaining, (len(b)-i)/14)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -356,14 +393,18 @@ func (m *BeginQuorumEpochResponseTopicData) decodeClassic(d *codec.Decoder, b []
 		elem.LeaderId = int32(binary.BigEndian.Uint32(p[6:]))
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[10:]))
 		i += 14
+
 		codec.DropTags(&elem.UnknownTags)
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 1 and later.
 func (m *BeginQuorumEpochResponseTopicData) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -376,20 +417,24 @@ func (m *BeginQuorumEpochResponseTopicData) encodeFlexible(e *codec.Encoder, b [
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
 		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderId))
 		binary.BigEndian.PutUint32(p[10:], uint32(elem.LeaderEpoch))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *BeginQuorumEpochResponseTopicData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *beginQuorumEpochResponseSlabs, groups int) int {
+// decodeFlexible is for version 1 and later.
+func (m *BeginQuorumEpochResponseTopicData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *beginQuorumEpochResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 15, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 15, "Partitions") // 15 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.beginQuorumEpochResponsePartitionDataList.Make(n, groups, (len(b)-i)/15)
+		m.Partitions = slabs.beginQuorumEpochResponsePartitionDataList.Make(n, remaining, (len(b)-i)/15)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -403,12 +448,14 @@ func (m *BeginQuorumEpochResponseTopicData) decodeFlexible(d *codec.Decoder, b [
 		elem.LeaderId = int32(binary.BigEndian.Uint32(p[6:]))
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[10:]))
 		i += 14
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -425,11 +472,14 @@ func (m *BeginQuorumEpochResponseNodeEndpoint) decode(d *codec.Decoder, b []byte
 	}
 	m.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	i = d.CompactString(b, i, &m.Host, "Host")
+
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "Port:2")
 	}
 	m.Port = binary.BigEndian.Uint16(b[i:])
 	i += 2
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

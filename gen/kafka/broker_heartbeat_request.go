@@ -66,7 +66,7 @@ type BrokerHeartbeatRequest struct {
 	// Versions 2+, can be null, default null.
 	CordonedLogDirs []kwire.UUID
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewBrokerHeartbeatRequest returns a BrokerHeartbeatRequest with all fields
@@ -98,6 +98,12 @@ func (m *BrokerHeartbeatRequest) SetDefaults() {
 	}
 }
 
+// NewResponse returns the response to this request: a BrokerHeartbeatResponse
+// with all fields set to their defaults.
+func (*BrokerHeartbeatRequest) NewResponse() *BrokerHeartbeatResponse {
+	return NewBrokerHeartbeatResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *BrokerHeartbeatRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 2 {
@@ -118,7 +124,7 @@ func (m *BrokerHeartbeatRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *BrokerHeartbeatRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&brokerHeartbeatRequestInfo, version, m == nil)
@@ -129,6 +135,7 @@ func (m *BrokerHeartbeatRequest) DecodeWith(src []byte, version int16, flags kwi
 	return d.End(src, i, &brokerHeartbeatRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *BrokerHeartbeatRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 22)
 	p := b[len(b)-22:]
@@ -137,6 +144,7 @@ func (m *BrokerHeartbeatRequest) encode(e *codec.Encoder, b []byte, version int1
 	binary.BigEndian.PutUint64(p[12:], uint64(m.CurrentMetadataOffset))
 	p[20] = codec.BoolByte(m.WantFence)
 	p[21] = codec.BoolByte(m.WantShutDown)
+
 	if version == 0 {
 		if len(m.OfflineLogDirs) != 0 {
 			return e.NotInVersion("OfflineLogDirs")
@@ -147,12 +155,15 @@ func (m *BrokerHeartbeatRequest) encode(e *codec.Encoder, b []byte, version int1
 			return e.NotInVersion("CordonedLogDirs")
 		}
 	}
+
 	if len(m.OfflineLogDirs) != 0 || m.CordonedLogDirs != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *BrokerHeartbeatRequest) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if version >= 1 && len(m.OfflineLogDirs) != 0 {
@@ -162,6 +173,7 @@ func (m *BrokerHeartbeatRequest) encodeTags(e *codec.Encoder, b []byte, version 
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if version >= 1 && len(m.OfflineLogDirs) != 0 {
 		b, start = e.BeginTag(b, 0)
@@ -173,26 +185,32 @@ func (m *BrokerHeartbeatRequest) encodeTags(e *codec.Encoder, b []byte, version 
 		b = codec.AppendUUIDs(b, codec.Compact|codec.Nullable, m.CordonedLogDirs)
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 2 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 2)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *BrokerHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.BrokerId, i = d.Int32(b, i, "BrokerId")
 	m.BrokerEpoch, i = d.Int64(b, i, "BrokerEpoch")
 	m.CurrentMetadataOffset, i = d.Int64(b, i, "CurrentMetadataOffset")
 	m.WantFence, i = d.Bool(b, i, "WantFence")
 	m.WantShutDown, i = d.Bool(b, i, "WantShutDown")
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.OfflineLogDirs = nil
 		m.CordonedLogDirs = nil
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *BrokerHeartbeatRequest) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
 	var found [2]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -217,6 +235,7 @@ func (m *BrokerHeartbeatRequest) decodeTags(d *codec.Decoder, b []byte, i int, v
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.OfflineLogDirs = nil
 	}

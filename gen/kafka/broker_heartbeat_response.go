@@ -47,7 +47,7 @@ type BrokerHeartbeatResponse struct {
 	// True when the broker can start the shutdown that it requested.
 	ShouldShutDown bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewBrokerHeartbeatResponse returns a BrokerHeartbeatResponse with all fields
@@ -98,7 +98,7 @@ func (m *BrokerHeartbeatResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *BrokerHeartbeatResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&brokerHeartbeatResponseInfo, version, m == nil)
@@ -109,6 +109,7 @@ func (m *BrokerHeartbeatResponse) DecodeWith(src []byte, version int16, flags kw
 	return d.End(src, i, &brokerHeartbeatResponseInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *BrokerHeartbeatResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 9)
 	p := b[len(b)-9:]
@@ -117,9 +118,12 @@ func (m *BrokerHeartbeatResponse) encode(e *codec.Encoder, b []byte, version int
 	p[6] = codec.BoolByte(m.IsCaughtUp)
 	p[7] = codec.BoolByte(m.IsFenced)
 	p[8] = codec.BoolByte(m.ShouldShutDown)
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *BrokerHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")

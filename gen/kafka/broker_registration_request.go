@@ -31,8 +31,8 @@ import (
 //	BrokerId             0+        int32
 //	ClusterId            0+        string
 //	IncarnationId        0+        uuid
-//	Listeners            0+        []Listener
-//	Features             0+        []Feature
+//	Listeners            0+        []BrokerRegistrationRequestListener
+//	Features             0+        []BrokerRegistrationRequestFeature
 //	Rack                 0+        string, nullable
 //	IsMigratingZkBroker  1+        bool
 //	LogDirs              2+        []uuid
@@ -72,16 +72,16 @@ type BrokerRegistrationRequest struct {
 
 	// UUIDs of the broker's working log directories (KIP-858).
 	//
-	// Versions 2+ (omitted in others).
+	// Versions 2+ (silently omitted in others).
 	LogDirs []kwire.UUID
 
 	// Broker epoch before the restart, known only after a clean shutdown
 	// (KIP-966); -1 otherwise.
 	//
-	// Versions 3+ (omitted in others), default -1.
+	// Versions 3+ (silently omitted in others), default -1.
 	PreviousBrokerEpoch int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // BrokerRegistrationRequestListener is an element of
@@ -108,7 +108,7 @@ type BrokerRegistrationRequestListener struct {
 	// 3 SASL_SSL.
 	SecurityProtocol int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // BrokerRegistrationRequestFeature is an element of
@@ -130,7 +130,7 @@ type BrokerRegistrationRequestFeature struct {
 	// Highest level of the feature that the broker supports.
 	MaxSupportedVersion int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewBrokerRegistrationRequest returns a BrokerRegistrationRequest with all
@@ -163,6 +163,34 @@ func (m *BrokerRegistrationRequest) SetDefaults() {
 	}
 }
 
+// FindListener returns the first element of Listeners with the given key, or
+// nil if there is none. It uses linear search.
+func (m *BrokerRegistrationRequest) FindListener(name string) *BrokerRegistrationRequestListener {
+	for i := range m.Listeners {
+		if e := &m.Listeners[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
+// FindFeature returns the first element of Features with the given key, or nil
+// if there is none. It uses linear search.
+func (m *BrokerRegistrationRequest) FindFeature(name string) *BrokerRegistrationRequestFeature {
+	for i := range m.Features {
+		if e := &m.Features[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
+// NewResponse returns the response to this request: a
+// BrokerRegistrationResponse with all fields set to their defaults.
+func (*BrokerRegistrationRequest) NewResponse() *BrokerRegistrationResponse {
+	return NewBrokerRegistrationResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *BrokerRegistrationRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 4 {
@@ -183,7 +211,7 @@ func (m *BrokerRegistrationRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *BrokerRegistrationRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&brokerRegistrationRequestInfo, version, m == nil)
@@ -213,10 +241,12 @@ func NewBrokerRegistrationRequestFeature() *BrokerRegistrationRequestFeature {
 // SetDefaults sets all fields to their defaults.
 func (m *BrokerRegistrationRequestFeature) SetDefaults() { *m = BrokerRegistrationRequestFeature{} }
 
+// encode appends m to b, and records the first error in e.
 func (m *BrokerRegistrationRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.BrokerId))
 	b = append(e.CompactStringLen(b, len(m.ClusterId), "ClusterId"), m.ClusterId...)
 	b = append(b, m.IncarnationId[:]...)
+
 	b = codec.AppendCompactLen(b, len(m.Listeners))
 	if e.Failed() {
 		return b
@@ -225,28 +255,34 @@ func (m *BrokerRegistrationRequest) encode(e *codec.Encoder, b []byte, version i
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
+
 		b = codec.Extend(b, 4)
 		p := b[len(b)-4:]
 		binary.BigEndian.PutUint16(p, elem.Port)
 		binary.BigEndian.PutUint16(p[2:], uint16(elem.SecurityProtocol))
+
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Listeners", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Features))
 	for j, list := 0, m.Features; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
+
 		b = codec.Extend(b, 4)
 		p := b[len(b)-4:]
 		binary.BigEndian.PutUint16(p, uint16(elem.MinSupportedVersion))
 		binary.BigEndian.PutUint16(p[2:], uint16(elem.MaxSupportedVersion))
+
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Features", j)
 		}
 	}
+
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Rack), "Rack"), m.Rack)
 	if version >= 1 {
 		b = append(b, codec.BoolByte(m.IsMigratingZkBroker))
@@ -262,11 +298,14 @@ func (m *BrokerRegistrationRequest) encode(e *codec.Encoder, b []byte, version i
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *BrokerRegistrationRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.BrokerId, i = d.Int32(b, i, "BrokerId")
 	i = d.CompactString(b, i, &m.ClusterId, "ClusterId")
 	m.IncarnationId, i = d.UUID(b, i, "IncarnationId")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Listeners")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Listeners") // 7 is a lower bound on an element's size
 	if n > cap(m.Listeners) || m.Listeners == nil {
 		m.Listeners = make([]BrokerRegistrationRequestListener, n)
 	}
@@ -275,6 +314,7 @@ func (m *BrokerRegistrationRequest) decode(d *codec.Decoder, b []byte, i int, ve
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		i = d.CompactString(b, i, &elem.Host, "Host")
+
 		if i < 0 || len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "Port:2 SecurityProtocol:2"), "Listeners", j)
 		}
@@ -282,13 +322,15 @@ func (m *BrokerRegistrationRequest) decode(d *codec.Decoder, b []byte, i int, ve
 		elem.Port = binary.BigEndian.Uint16(p)
 		elem.SecurityProtocol = int16(binary.BigEndian.Uint16(p[2:]))
 		i += 4
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Listeners", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Features")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Features") // 6 is a lower bound on an element's size
 	if n > cap(m.Features) || m.Features == nil {
 		m.Features = make([]BrokerRegistrationRequestFeature, n)
 	}
@@ -296,6 +338,7 @@ func (m *BrokerRegistrationRequest) decode(d *codec.Decoder, b []byte, i int, ve
 	for j, list := 0, m.Features; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
+
 		if i < 0 || len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "MinSupportedVersion:2 MaxSupportedVersion:2"), "Features", j)
 		}
@@ -303,12 +346,14 @@ func (m *BrokerRegistrationRequest) decode(d *codec.Decoder, b []byte, i int, ve
 		elem.MinSupportedVersion = int16(binary.BigEndian.Uint16(p))
 		elem.MaxSupportedVersion = int16(binary.BigEndian.Uint16(p[2:]))
 		i += 4
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Features", j)
 		}
 	}
+
 	i = d.CompactNullString(b, i, &m.Rack, "Rack")
 	if version >= 1 {
 		m.IsMigratingZkBroker, i = d.Bool(b, i, "IsMigratingZkBroker")

@@ -38,7 +38,7 @@ type BrokerRegistrationResponse struct {
 	// Default -1.
 	BrokerEpoch int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewBrokerRegistrationResponse returns a BrokerRegistrationResponse with all
@@ -89,7 +89,7 @@ func (m *BrokerRegistrationResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *BrokerRegistrationResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&brokerRegistrationResponseInfo, version, m == nil)
@@ -100,15 +100,19 @@ func (m *BrokerRegistrationResponse) DecodeWith(src []byte, version int16, flags
 	return d.End(src, i, &brokerRegistrationResponseInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *BrokerRegistrationResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 14)
 	p := b[len(b)-14:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
 	binary.BigEndian.PutUint64(p[6:], uint64(m.BrokerEpoch))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *BrokerRegistrationResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")

@@ -27,7 +27,7 @@ type ConsumerGroupDescribeRequest struct {
 	// (KIP-430).
 	IncludeAuthorizedOperations bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewConsumerGroupDescribeRequest returns a ConsumerGroupDescribeRequest with
@@ -53,6 +53,12 @@ func (*ConsumerGroupDescribeRequest) Info() kwire.Info { return consumerGroupDes
 // SetDefaults sets all fields to their defaults.
 func (m *ConsumerGroupDescribeRequest) SetDefaults() { *m = ConsumerGroupDescribeRequest{} }
 
+// NewResponse returns the response to this request: a
+// ConsumerGroupDescribeResponse with all fields set to their defaults.
+func (*ConsumerGroupDescribeRequest) NewResponse() *ConsumerGroupDescribeResponse {
+	return NewConsumerGroupDescribeResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConsumerGroupDescribeRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 1 {
@@ -73,7 +79,7 @@ func (m *ConsumerGroupDescribeRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerGroupDescribeRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&consumerGroupDescribeRequestInfo, version, m == nil)
@@ -85,12 +91,15 @@ func (m *ConsumerGroupDescribeRequest) DecodeWith(src []byte, version int16, fla
 	return d.End(src, i, &consumerGroupDescribeRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ConsumerGroupDescribeRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.Strings(b, codec.Compact, m.GroupIds, "GroupIds")
 	b = append(b, codec.BoolByte(m.IncludeAuthorizedOperations))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupDescribeRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.Strings(b, i, codec.Compact, &m.GroupIds, nil, 1, "GroupIds")
 	m.IncludeAuthorizedOperations, i = d.Bool(b, i, "IncludeAuthorizedOperations")

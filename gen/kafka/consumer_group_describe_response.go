@@ -24,7 +24,7 @@ import (
 //
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
-//	Groups          0+        []DescribedGroup
+//	Groups          0+        []ConsumerGroupDescribeResponseDescribedGroup
 type ConsumerGroupDescribeResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -33,7 +33,7 @@ type ConsumerGroupDescribeResponse struct {
 	// Description of the requested groups, one entry per group ID.
 	Groups []ConsumerGroupDescribeResponseDescribedGroup
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ConsumerGroupDescribeResponseDescribedGroup is an element of
@@ -51,7 +51,7 @@ type ConsumerGroupDescribeResponse struct {
 //	GroupEpoch            0+        int32
 //	AssignmentEpoch       0+        int32
 //	AssignorName          0+        string
-//	Members               0+        []Member
+//	Members               0+        []ConsumerGroupDescribeResponseMember
 //	AuthorizedOperations  0+        int32
 type ConsumerGroupDescribeResponseDescribedGroup struct {
 	// Error code for this group; 0 means that the rest of the entry is filled.
@@ -93,7 +93,7 @@ type ConsumerGroupDescribeResponseDescribedGroup struct {
 	// Default -2147483648.
 	AuthorizedOperations int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ConsumerGroupDescribeResponseMember is an element of
@@ -111,8 +111,8 @@ type ConsumerGroupDescribeResponseDescribedGroup struct {
 //	ClientHost            0+        string
 //	SubscribedTopicNames  0+        []string
 //	SubscribedTopicRegex  0+        string, nullable
-//	Assignment            0+        Assignment
-//	TargetAssignment      0+        Assignment
+//	Assignment            0+        ConsumerGroupDescribeResponseAssignment
+//	TargetAssignment      0+        ConsumerGroupDescribeResponseAssignment
 //	MemberType            1+        int8
 type ConsumerGroupDescribeResponseMember struct {
 	// ID of the member, unique in the group.
@@ -157,10 +157,10 @@ type ConsumerGroupDescribeResponseMember struct {
 	// Protocol that the member speaks: 0 classic, 1 consumer; -1 is unknown
 	// (KIP-1099).
 	//
-	// Versions 1+ (omitted in others), default -1.
+	// Versions 1+ (silently omitted in others), default -1.
 	MemberType int8
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ConsumerGroupDescribeResponseTopicPartitions is an element of
@@ -181,7 +181,7 @@ type ConsumerGroupDescribeResponseTopicPartitions struct {
 	// Numbers of the partitions of this topic.
 	Partitions []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ConsumerGroupDescribeResponseAssignment is the type of
@@ -189,13 +189,13 @@ type ConsumerGroupDescribeResponseTopicPartitions struct {
 // ConsumerGroupDescribeResponseMember.TargetAssignment.
 //
 //	field            versions  wire type
-//	TopicPartitions  0+        []TopicPartitions
+//	TopicPartitions  0+        []ConsumerGroupDescribeResponseTopicPartitions
 type ConsumerGroupDescribeResponseAssignment struct {
 	// Partitions of the assignment, grouped by topic; empty when the member has
 	// none.
 	TopicPartitions []ConsumerGroupDescribeResponseTopicPartitions
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewConsumerGroupDescribeResponse returns a ConsumerGroupDescribeResponse
@@ -240,7 +240,7 @@ func (m *ConsumerGroupDescribeResponse) Decode(src []byte, version int16) error 
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerGroupDescribeResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&consumerGroupDescribeResponseInfo, version, m == nil)
@@ -309,6 +309,7 @@ func (m *ConsumerGroupDescribeResponseAssignment) SetDefaults() {
 }
 
 // consumerGroupDescribeResponseSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type consumerGroupDescribeResponseSlabs struct {
 	consumerGroupDescribeResponseMemberList          codec.Slab[ConsumerGroupDescribeResponseMember]
 	consumerGroupDescribeResponseTopicPartitionsList codec.Slab[ConsumerGroupDescribeResponseTopicPartitions]
@@ -316,24 +317,30 @@ type consumerGroupDescribeResponseSlabs struct {
 	strings                                          codec.Slab[string]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ConsumerGroupDescribeResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.Groups))
 	for j := range m.Groups {
 		if b = m.Groups[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Groups", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupDescribeResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups") // 20 is a lower bound on an element's size
 	if n > cap(m.Groups) || m.Groups == nil {
 		m.Groups = codec.MakeOuter[ConsumerGroupDescribeResponseDescribedGroup](n, &slabs.consumerGroupDescribeResponseMemberList)
 	} else if n > len(m.Groups) {
-		clear(m.Groups[len(m.Groups):n])
+		clear(m.Groups[len(m.Groups):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Groups = m.Groups[:n]
 	for j := range m.Groups {
@@ -341,6 +348,7 @@ func (m *ConsumerGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int
 			return d.InElement(i, "Groups", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -349,11 +357,14 @@ func (m *ConsumerGroupDescribeResponseDescribedGroup) encode(e *codec.Encoder, b
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = append(e.CompactStringLen(b, len(m.GroupState), "GroupState"), m.GroupState...)
+
 	b = codec.Extend(b, 8)
 	p := b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.GroupEpoch))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.AssignmentEpoch))
+
 	b = append(e.CompactStringLen(b, len(m.AssignorName), "AssignorName"), m.AssignorName...)
+
 	b = codec.AppendCompactLen(b, len(m.Members))
 	if e.Failed() {
 		return b
@@ -363,19 +374,22 @@ func (m *ConsumerGroupDescribeResponseDescribedGroup) encode(e *codec.Encoder, b
 			return e.InElement(b, "Members", j)
 		}
 	}
+
 	b = binary.BigEndian.AppendUint32(b, uint32(m.AuthorizedOperations))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ConsumerGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupDescribeResponseSlabs, groups int) int {
+func (m *ConsumerGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupDescribeResponseSlabs, remaining int) int {
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 	i += 2
+
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 	i = d.CompactString(b, i, &m.GroupState, "GroupState")
+
 	if i < 0 || len(b)-i < 8 {
 		return d.ShortRun(b, i, "GroupEpoch:4 AssignmentEpoch:4")
 	}
@@ -383,25 +397,29 @@ func (m *ConsumerGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b
 	m.GroupEpoch = int32(binary.BigEndian.Uint32(p))
 	m.AssignmentEpoch = int32(binary.BigEndian.Uint32(p[4:]))
 	i += 8
+
 	i = d.CompactString(b, i, &m.AssignorName, "AssignorName")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 16, "Members")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 16, "Members") // 16 is a lower bound on an element's size
 	if n > cap(m.Members) || m.Members == nil {
-		m.Members = slabs.consumerGroupDescribeResponseMemberList.Make(n, groups, (len(b)-i)/16)
+		m.Members = slabs.consumerGroupDescribeResponseMemberList.Make(n, remaining, (len(b)-i)/16)
 	} else if n > len(m.Members) {
-		clear(m.Members[len(m.Members):n])
+		clear(m.Members[len(m.Members):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Members = m.Members[:n]
-	membersLeft := codec.Groups(groups, len(m.Members))
+	membersLeft := codec.Groups(remaining, len(m.Members))
 	for j := range m.Members {
 		if i = m.Members[j].decode(d, b, i, version, slabs, membersLeft-j); i < 0 {
 			return d.InElement(i, "Members", j)
 		}
 	}
+
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "AuthorizedOperations:4")
 	}
 	m.AuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -426,25 +444,28 @@ func (m *ConsumerGroupDescribeResponseMember) encode(e *codec.Encoder, b []byte,
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ConsumerGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupDescribeResponseSlabs, groups int) int {
+func (m *ConsumerGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupDescribeResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.MemberId, "MemberId")
 	i = d.CompactNullString(b, i, &m.InstanceId, "InstanceId")
 	i = d.CompactNullString(b, i, &m.RackId, "RackId")
+
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "MemberEpoch:4")
 	}
 	m.MemberEpoch = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	i = d.CompactString(b, i, &m.ClientId, "ClientId")
 	i = d.CompactString(b, i, &m.ClientHost, "ClientHost")
-	i = d.Strings(b, i, codec.Compact, &m.SubscribedTopicNames, &slabs.strings, groups, "SubscribedTopicNames")
+	i = d.Strings(b, i, codec.Compact, &m.SubscribedTopicNames, &slabs.strings, remaining, "SubscribedTopicNames")
 	i = d.CompactNullString(b, i, &m.SubscribedTopicRegex, "SubscribedTopicRegex")
 	if i >= 0 {
-		i = d.InField(m.Assignment.decode(d, b, i, version, slabs, groups), "Assignment")
+		i = d.InField(m.Assignment.decode(d, b, i, version, slabs, remaining), "Assignment")
 	}
 	if i >= 0 {
-		i = d.InField(m.TargetAssignment.decode(d, b, i, version, slabs, groups), "TargetAssignment")
+		i = d.InField(m.TargetAssignment.decode(d, b, i, version, slabs, remaining), "TargetAssignment")
 	}
+
 	if version >= 1 {
 		if i < 0 || len(b)-i < 1 {
 			return d.ShortRun(b, i, "MemberType:1")
@@ -454,6 +475,7 @@ func (m *ConsumerGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte,
 	} else {
 		m.MemberType = -1
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -469,18 +491,19 @@ func (m *ConsumerGroupDescribeResponseAssignment) encode(e *codec.Encoder, b []b
 			return e.InElement(b, "TopicPartitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ConsumerGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupDescribeResponseSlabs, groups int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "TopicPartitions")
+func (m *ConsumerGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupDescribeResponseSlabs, remaining int) int {
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "TopicPartitions") // 19 is a lower bound on an element's size
 	if n > cap(m.TopicPartitions) || m.TopicPartitions == nil {
-		m.TopicPartitions = slabs.consumerGroupDescribeResponseTopicPartitionsList.Make(n, groups, (len(b)-i)/19)
+		m.TopicPartitions = slabs.consumerGroupDescribeResponseTopicPartitionsList.Make(n, remaining, (len(b)-i)/19)
 	} else if n > len(m.TopicPartitions) {
-		clear(m.TopicPartitions[len(m.TopicPartitions):n])
+		clear(m.TopicPartitions[len(m.TopicPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.TopicPartitions = m.TopicPartitions[:n]
-	topicPartitionsLeft := codec.Groups(groups, len(m.TopicPartitions))
+	topicPartitionsLeft := codec.Groups(remaining, len(m.TopicPartitions))
 	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
@@ -488,13 +511,15 @@ func (m *ConsumerGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []b
 		}
 		elem.TopicId = kwire.UUID(b[i:])
 		i += 16
+
 		i = d.CompactString(b, i, &elem.TopicName, "TopicName")
 		i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, topicPartitionsLeft-j, "Partitions")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "TopicPartitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

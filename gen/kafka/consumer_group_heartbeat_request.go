@@ -31,7 +31,7 @@ import (
 //	SubscribedTopicNames  0+        []string, nullable
 //	SubscribedTopicRegex  1+        string, nullable
 //	ServerAssignor        0+        string, nullable
-//	TopicPartitions       0+        []TopicPartitions, nullable
+//	TopicPartitions       0+        []ConsumerGroupHeartbeatRequestTopicPartitions, nullable
 type ConsumerGroupHeartbeatRequest struct {
 	// Group ID, the name that all members of the group share.
 	GroupId string
@@ -91,7 +91,7 @@ type ConsumerGroupHeartbeatRequest struct {
 	// Can be null, default null.
 	TopicPartitions []ConsumerGroupHeartbeatRequestTopicPartitions
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ConsumerGroupHeartbeatRequestTopicPartitions is an element of
@@ -108,7 +108,7 @@ type ConsumerGroupHeartbeatRequestTopicPartitions struct {
 	// Numbers of the partitions that the member holds of this topic.
 	Partitions []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewConsumerGroupHeartbeatRequest returns a ConsumerGroupHeartbeatRequest
@@ -140,6 +140,12 @@ func (m *ConsumerGroupHeartbeatRequest) SetDefaults() {
 	}
 }
 
+// NewResponse returns the response to this request: a
+// ConsumerGroupHeartbeatResponse with all fields set to their defaults.
+func (*ConsumerGroupHeartbeatRequest) NewResponse() *ConsumerGroupHeartbeatResponse {
+	return NewConsumerGroupHeartbeatResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConsumerGroupHeartbeatRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 1 {
@@ -160,7 +166,7 @@ func (m *ConsumerGroupHeartbeatRequest) Decode(src []byte, version int16) error 
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerGroupHeartbeatRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&consumerGroupHeartbeatRequestInfo, version, m == nil)
@@ -186,10 +192,12 @@ func (m *ConsumerGroupHeartbeatRequestTopicPartitions) SetDefaults() {
 }
 
 // consumerGroupHeartbeatRequestSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type consumerGroupHeartbeatRequestSlabs struct {
 	int32s codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ConsumerGroupHeartbeatRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
@@ -204,6 +212,7 @@ func (m *ConsumerGroupHeartbeatRequest) encode(e *codec.Encoder, b []byte, versi
 		return e.NotInVersion("SubscribedTopicRegex")
 	}
 	b = e.CompactNullString(b, m.ServerAssignor, "ServerAssignor")
+
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.TopicPartitions))
 	if e.Failed() {
 		return b
@@ -213,14 +222,17 @@ func (m *ConsumerGroupHeartbeatRequest) encode(e *codec.Encoder, b []byte, versi
 		b = append(b, elem.TopicId[:]...)
 		b = codec.AppendCompactInt32s(b, elem.Partitions)
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "TopicPartitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupHeartbeatRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 	i = d.CompactString(b, i, &m.MemberId, "MemberId")
@@ -235,14 +247,15 @@ func (m *ConsumerGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int
 		m.SubscribedTopicRegex = kwire.NullString{}
 	}
 	i = d.CompactNullString(b, i, &m.ServerAssignor, "ServerAssignor")
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 18, "TopicPartitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 18, "TopicPartitions") // 18 is a lower bound on an element's size
 	if n < 0 {
 		m.TopicPartitions = nil
 	} else {
 		if n > cap(m.TopicPartitions) || m.TopicPartitions == nil {
 			m.TopicPartitions = make([]ConsumerGroupHeartbeatRequestTopicPartitions, n)
 		} else if n > len(m.TopicPartitions) {
-			clear(m.TopicPartitions[len(m.TopicPartitions):n])
+			clear(m.TopicPartitions[len(m.TopicPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.TopicPartitions = m.TopicPartitions[:n]
 	}
@@ -253,12 +266,14 @@ func (m *ConsumerGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int
 		}
 		elem.TopicId = kwire.UUID(b[i:])
 		i += 16
+
 		i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.TopicPartitions)-j, "Partitions")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "TopicPartitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -29,7 +29,7 @@ import (
 //	MemberId             0+        string, nullable
 //	MemberEpoch          0+        int32
 //	HeartbeatIntervalMs  0+        int32
-//	Assignment           0+        Assignment, nullable
+//	Assignment           0+        ConsumerGroupHeartbeatResponseAssignment, nullable
 type ConsumerGroupHeartbeatResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -63,20 +63,20 @@ type ConsumerGroupHeartbeatResponse struct {
 	// Can be null, default null.
 	Assignment *ConsumerGroupHeartbeatResponseAssignment
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ConsumerGroupHeartbeatResponseAssignment is the type of
 // ConsumerGroupHeartbeatResponse.Assignment.
 //
 //	field            versions  wire type
-//	TopicPartitions  0+        []TopicPartitions
+//	TopicPartitions  0+        []ConsumerGroupHeartbeatResponseTopicPartitions
 type ConsumerGroupHeartbeatResponseAssignment struct {
 	// Partitions of the assignment that no other member holds any longer, so
 	// this member can read them at once, grouped by topic.
 	TopicPartitions []ConsumerGroupHeartbeatResponseTopicPartitions
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ConsumerGroupHeartbeatResponseTopicPartitions is an element of
@@ -93,7 +93,7 @@ type ConsumerGroupHeartbeatResponseTopicPartitions struct {
 	// Numbers of the partitions of this topic.
 	Partitions []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewConsumerGroupHeartbeatResponse returns a ConsumerGroupHeartbeatResponse
@@ -147,7 +147,7 @@ func (m *ConsumerGroupHeartbeatResponse) Decode(src []byte, version int16) error
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerGroupHeartbeatResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&consumerGroupHeartbeatResponseInfo, version, m == nil)
@@ -184,31 +184,38 @@ func (m *ConsumerGroupHeartbeatResponseTopicPartitions) SetDefaults() {
 	*m = ConsumerGroupHeartbeatResponseTopicPartitions{}
 }
 
-// consumerGroupHeartbeatResponseSlabs batches the allocations of nested slices.
+// consumerGroupHeartbeatResponseSlabs batches the allocations of nested
+// slices. See [codec.Slab].
 type consumerGroupHeartbeatResponseSlabs struct {
 	consumerGroupHeartbeatResponseTopicPartitionsList codec.Slab[ConsumerGroupHeartbeatResponseTopicPartitions]
 	int32s                                            codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ConsumerGroupHeartbeatResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	b = e.CompactNullString(b, m.MemberId, "MemberId")
+
 	b = codec.Extend(b, 8)
 	p = b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.MemberEpoch))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.HeartbeatIntervalMs))
+
 	if m.Assignment == nil {
-		b = append(b, 0xff)
-	} else if b = append(b, 1); !e.Failed() {
+		b = append(b, 0xff) // null
+	} else if b = append(b, 1); !e.Failed() { // 1 means not null
 		b = e.InField(m.Assignment.encode(e, b, version), "Assignment")
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupHeartbeatResponseSlabs) int {
 	var present bool
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
@@ -235,23 +242,24 @@ func (m *ConsumerGroupHeartbeatResponseAssignment) encode(e *codec.Encoder, b []
 		b = append(b, elem.TopicId[:]...)
 		b = codec.AppendCompactInt32s(b, elem.Partitions)
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "TopicPartitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ConsumerGroupHeartbeatResponseAssignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupHeartbeatResponseSlabs, groups int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "TopicPartitions")
+func (m *ConsumerGroupHeartbeatResponseAssignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupHeartbeatResponseSlabs, remaining int) int {
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "TopicPartitions") // 18 is a lower bound on an element's size
 	if n > cap(m.TopicPartitions) || m.TopicPartitions == nil {
-		m.TopicPartitions = slabs.consumerGroupHeartbeatResponseTopicPartitionsList.Make(n, groups, (len(b)-i)/18)
+		m.TopicPartitions = slabs.consumerGroupHeartbeatResponseTopicPartitionsList.Make(n, remaining, (len(b)-i)/18)
 	} else if n > len(m.TopicPartitions) {
-		clear(m.TopicPartitions[len(m.TopicPartitions):n])
+		clear(m.TopicPartitions[len(m.TopicPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.TopicPartitions = m.TopicPartitions[:n]
-	topicPartitionsLeft := codec.Groups(groups, len(m.TopicPartitions))
+	topicPartitionsLeft := codec.Groups(remaining, len(m.TopicPartitions))
 	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
@@ -259,12 +267,14 @@ func (m *ConsumerGroupHeartbeatResponseAssignment) decode(d *codec.Decoder, b []
 		}
 		elem.TopicId = kwire.UUID(b[i:])
 		i += 16
+
 		i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, topicPartitionsLeft-j, "Partitions")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "TopicPartitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -20,7 +20,7 @@ import (
 // them: version 1 (KIP-429), version 2 (KIP-792), version 3 (KIP-881).
 //
 //	field               versions  wire type
-//	AssignedPartitions  0+        []TopicPartition
+//	AssignedPartitions  0+        []ConsumerProtocolAssignmentTopicPartition
 //	UserData            0+        bytes, nullable
 type ConsumerProtocolAssignment struct {
 	// Partitions that the member should read, grouped by topic.
@@ -70,6 +70,17 @@ func (*ConsumerProtocolAssignment) Info() kwire.Info { return consumerProtocolAs
 // SetDefaults sets all fields to their defaults.
 func (m *ConsumerProtocolAssignment) SetDefaults() { *m = ConsumerProtocolAssignment{} }
 
+// FindAssignedPartition returns the first element of AssignedPartitions with
+// the given key, or nil if there is none. It uses linear search.
+func (m *ConsumerProtocolAssignment) FindAssignedPartition(topic string) *ConsumerProtocolAssignmentTopicPartition {
+	for i := range m.AssignedPartitions {
+		if e := &m.AssignedPartitions[i]; e.Topic == topic {
+			return e
+		}
+	}
+	return nil
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConsumerProtocolAssignment) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 3 {
@@ -102,7 +113,7 @@ func (m *ConsumerProtocolAssignment) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerProtocolAssignment) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 3 {
 		return codec.Unsupported(&consumerProtocolAssignmentInfo, version, m == nil)
@@ -127,10 +138,12 @@ func (m *ConsumerProtocolAssignmentTopicPartition) SetDefaults() {
 }
 
 // consumerProtocolAssignmentSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type consumerProtocolAssignmentSlabs struct {
 	int32s codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ConsumerProtocolAssignment) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendClassicLen(b, len(m.AssignedPartitions))
 	for j, list := 0, m.AssignedPartitions; j < len(list); j++ {
@@ -141,18 +154,21 @@ func (m *ConsumerProtocolAssignment) encode(e *codec.Encoder, b []byte, version 
 			return e.InElement(b, "AssignedPartitions", j)
 		}
 	}
+
 	b = codec.AppendClassicLen(b, codec.NullableLen(m.UserData))
 	b = e.Content(b, m.UserData)
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerProtocolAssignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerProtocolAssignmentSlabs) int {
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "AssignedPartitions")
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "AssignedPartitions") // 6 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.AssignedPartitions) || m.AssignedPartitions == nil {
 		m.AssignedPartitions = make([]ConsumerProtocolAssignmentTopicPartition, n)
 	} else if n > len(m.AssignedPartitions) {
-		clear(m.AssignedPartitions[len(m.AssignedPartitions):n])
+		clear(m.AssignedPartitions[len(m.AssignedPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.AssignedPartitions = m.AssignedPartitions[:n]
 	for j, list := 0, m.AssignedPartitions; j < len(list); j++ {
@@ -163,6 +179,7 @@ func (m *ConsumerProtocolAssignment) decode(d *codec.Decoder, b []byte, i int, v
 			return d.InElement(i, "AssignedPartitions", j)
 		}
 	}
+
 	i = d.ClassicBytes(b, i, codec.Classic|codec.Nullable, &m.UserData, "UserData")
 	return i
 }

@@ -32,7 +32,7 @@ import (
 //	field            versions  wire type
 //	Topics           0+        []string
 //	UserData         0+        bytes, nullable
-//	OwnedPartitions  1+        []TopicPartition
+//	OwnedPartitions  1+        []ConsumerProtocolSubscriptionTopicPartition
 //	GenerationId     2+        int32
 //	RackId           3+        string, nullable
 type ConsumerProtocolSubscription struct {
@@ -48,18 +48,18 @@ type ConsumerProtocolSubscription struct {
 	// Partitions that the member holds from the previous generation, grouped by
 	// topic (KIP-429).
 	//
-	// Versions 1+ (omitted in others).
+	// Versions 1+ (silently omitted in others).
 	OwnedPartitions []ConsumerProtocolSubscriptionTopicPartition
 
 	// Generation in which the member got its OwnedPartitions (KIP-792); -1 when
 	// it has been in none.
 	//
-	// Versions 2+ (omitted in others), default -1.
+	// Versions 2+ (silently omitted in others), default -1.
 	GenerationId int32
 
 	// Rack of the member (client.rack, KIP-881); null when it has none.
 	//
-	// Versions 3+ (omitted in others), can be null, default null.
+	// Versions 3+ (silently omitted in others), can be null, default null.
 	RackId kwire.NullString
 }
 
@@ -108,6 +108,17 @@ func (m *ConsumerProtocolSubscription) SetDefaults() {
 	}
 }
 
+// FindOwnedPartition returns the first element of OwnedPartitions with the
+// given key, or nil if there is none. It uses linear search.
+func (m *ConsumerProtocolSubscription) FindOwnedPartition(topic string) *ConsumerProtocolSubscriptionTopicPartition {
+	for i := range m.OwnedPartitions {
+		if e := &m.OwnedPartitions[i]; e.Topic == topic {
+			return e
+		}
+	}
+	return nil
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConsumerProtocolSubscription) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 3 {
@@ -140,7 +151,7 @@ func (m *ConsumerProtocolSubscription) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerProtocolSubscription) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 3 {
 		return codec.Unsupported(&consumerProtocolSubscriptionInfo, version, m == nil)
@@ -165,14 +176,17 @@ func (m *ConsumerProtocolSubscriptionTopicPartition) SetDefaults() {
 }
 
 // consumerProtocolSubscriptionSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type consumerProtocolSubscriptionSlabs struct {
 	int32s codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ConsumerProtocolSubscription) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.Strings(b, codec.Classic, m.Topics, "Topics")
 	b = codec.AppendClassicLen(b, codec.NullableLen(m.UserData))
 	b = e.Content(b, m.UserData)
+
 	if version >= 1 {
 		b = codec.AppendClassicLen(b, len(m.OwnedPartitions))
 		if e.Failed() {
@@ -187,6 +201,7 @@ func (m *ConsumerProtocolSubscription) encode(e *codec.Encoder, b []byte, versio
 			}
 		}
 	}
+
 	if version >= 2 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationId))
 	}
@@ -196,16 +211,19 @@ func (m *ConsumerProtocolSubscription) encode(e *codec.Encoder, b []byte, versio
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerProtocolSubscription) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerProtocolSubscriptionSlabs) int {
 	var n int
 	i = d.Strings(b, i, codec.Classic, &m.Topics, nil, 1, "Topics")
 	i = d.ClassicBytes(b, i, codec.Classic|codec.Nullable, &m.UserData, "UserData")
+
 	if version >= 1 {
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 6, "OwnedPartitions")
+		n, i = d.ClassicArrayLen(b, i, codec.Classic, 6, "OwnedPartitions") // 6 is a lower bound on an element's size
 		if n > cap(m.OwnedPartitions) || m.OwnedPartitions == nil {
 			m.OwnedPartitions = make([]ConsumerProtocolSubscriptionTopicPartition, n)
 		} else if n > len(m.OwnedPartitions) {
-			clear(m.OwnedPartitions[len(m.OwnedPartitions):n])
+			clear(m.OwnedPartitions[len(m.OwnedPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.OwnedPartitions = m.OwnedPartitions[:n]
 		for j, list := 0, m.OwnedPartitions; j < len(list); j++ {
@@ -219,6 +237,7 @@ func (m *ConsumerProtocolSubscription) decode(d *codec.Decoder, b []byte, i int,
 	} else {
 		m.OwnedPartitions = nil
 	}
+
 	if version >= 2 {
 		m.GenerationId, i = d.Int32(b, i, "GenerationId")
 	} else {

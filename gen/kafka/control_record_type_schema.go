@@ -61,7 +61,7 @@ func (m *ControlRecordTypeSchema) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ControlRecordTypeSchema) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&controlRecordTypeSchemaInfo, version, m == nil)
@@ -72,11 +72,14 @@ func (m *ControlRecordTypeSchema) DecodeWith(src []byte, version int16, flags kw
 	return d.End(src, i, &controlRecordTypeSchemaInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ControlRecordTypeSchema) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.Type))
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ControlRecordTypeSchema) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Type, i = d.Int16(b, i, "Type")
 	return i

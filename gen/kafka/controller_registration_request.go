@@ -19,8 +19,8 @@ import (
 //	ControllerId      0+        int32
 //	IncarnationId     0+        uuid
 //	ZkMigrationReady  0+        bool
-//	Listeners         0+        []Listener
-//	Features          0+        []Feature
+//	Listeners         0+        []ControllerRegistrationRequestListener
+//	Features          0+        []ControllerRegistrationRequestFeature
 type ControllerRegistrationRequest struct {
 	// Node ID of the controller, the node.id of its configuration.
 	ControllerId int32
@@ -39,7 +39,7 @@ type ControllerRegistrationRequest struct {
 	// Features that the controller supports and their levels (KIP-584).
 	Features []ControllerRegistrationRequestFeature
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ControllerRegistrationRequestListener is an element of
@@ -66,7 +66,7 @@ type ControllerRegistrationRequestListener struct {
 	// 3 SASL_SSL.
 	SecurityProtocol int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ControllerRegistrationRequestFeature is an element of
@@ -88,7 +88,7 @@ type ControllerRegistrationRequestFeature struct {
 	// Highest level of the feature that the controller supports.
 	MaxSupportedVersion int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewControllerRegistrationRequest returns a ControllerRegistrationRequest
@@ -114,6 +114,34 @@ func (*ControllerRegistrationRequest) Info() kwire.Info { return controllerRegis
 // SetDefaults sets all fields to their defaults.
 func (m *ControllerRegistrationRequest) SetDefaults() { *m = ControllerRegistrationRequest{} }
 
+// FindListener returns the first element of Listeners with the given key, or
+// nil if there is none. It uses linear search.
+func (m *ControllerRegistrationRequest) FindListener(name string) *ControllerRegistrationRequestListener {
+	for i := range m.Listeners {
+		if e := &m.Listeners[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
+// FindFeature returns the first element of Features with the given key, or nil
+// if there is none. It uses linear search.
+func (m *ControllerRegistrationRequest) FindFeature(name string) *ControllerRegistrationRequestFeature {
+	for i := range m.Features {
+		if e := &m.Features[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
+// NewResponse returns the response to this request: a
+// ControllerRegistrationResponse with all fields set to their defaults.
+func (*ControllerRegistrationRequest) NewResponse() *ControllerRegistrationResponse {
+	return NewControllerRegistrationResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ControllerRegistrationRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -134,7 +162,7 @@ func (m *ControllerRegistrationRequest) Decode(src []byte, version int16) error 
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ControllerRegistrationRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&controllerRegistrationRequestInfo, version, m == nil)
@@ -168,47 +196,58 @@ func (m *ControllerRegistrationRequestFeature) SetDefaults() {
 	*m = ControllerRegistrationRequestFeature{}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ControllerRegistrationRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 21)
 	p := b[len(b)-21:]
 	binary.BigEndian.PutUint32(p, uint32(m.ControllerId))
 	copy(p[4:], m.IncarnationId[:])
 	p[20] = codec.BoolByte(m.ZkMigrationReady)
+
 	b = codec.AppendCompactLen(b, len(m.Listeners))
 	for j, list := 0, m.Listeners; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
+
 		b = codec.Extend(b, 4)
 		p := b[len(b)-4:]
 		binary.BigEndian.PutUint16(p, elem.Port)
 		binary.BigEndian.PutUint16(p[2:], uint16(elem.SecurityProtocol))
+
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Listeners", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Features))
 	for j, list := 0, m.Features; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
+
 		b = codec.Extend(b, 4)
 		p := b[len(b)-4:]
 		binary.BigEndian.PutUint16(p, uint16(elem.MinSupportedVersion))
 		binary.BigEndian.PutUint16(p[2:], uint16(elem.MaxSupportedVersion))
+
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Features", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ControllerRegistrationRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ControllerId, i = d.Int32(b, i, "ControllerId")
 	m.IncarnationId, i = d.UUID(b, i, "IncarnationId")
 	m.ZkMigrationReady, i = d.Bool(b, i, "ZkMigrationReady")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Listeners")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Listeners") // 7 is a lower bound on an element's size
 	if n > cap(m.Listeners) || m.Listeners == nil {
 		m.Listeners = make([]ControllerRegistrationRequestListener, n)
 	}
@@ -217,6 +256,7 @@ func (m *ControllerRegistrationRequest) decode(d *codec.Decoder, b []byte, i int
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		i = d.CompactString(b, i, &elem.Host, "Host")
+
 		if i < 0 || len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "Port:2 SecurityProtocol:2"), "Listeners", j)
 		}
@@ -224,13 +264,15 @@ func (m *ControllerRegistrationRequest) decode(d *codec.Decoder, b []byte, i int
 		elem.Port = binary.BigEndian.Uint16(p)
 		elem.SecurityProtocol = int16(binary.BigEndian.Uint16(p[2:]))
 		i += 4
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Listeners", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Features")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Features") // 6 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Features) || m.Features == nil {
 		m.Features = make([]ControllerRegistrationRequestFeature, n)
@@ -239,6 +281,7 @@ func (m *ControllerRegistrationRequest) decode(d *codec.Decoder, b []byte, i int
 	for j, list := 0, m.Features; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
+
 		if i < 0 || len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "MinSupportedVersion:2 MaxSupportedVersion:2"), "Features", j)
 		}
@@ -246,11 +289,13 @@ func (m *ControllerRegistrationRequest) decode(d *codec.Decoder, b []byte, i int
 		elem.MinSupportedVersion = int16(binary.BigEndian.Uint16(p))
 		elem.MaxSupportedVersion = int16(binary.BigEndian.Uint16(p[2:]))
 		i += 4
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Features", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -36,7 +36,7 @@ type ControllerRegistrationResponse struct {
 	// Can be null, default "".
 	ErrorMessage kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewControllerRegistrationResponse returns a ControllerRegistrationResponse
@@ -87,7 +87,7 @@ func (m *ControllerRegistrationResponse) Decode(src []byte, version int16) error
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ControllerRegistrationResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&controllerRegistrationResponseInfo, version, m == nil)
@@ -99,15 +99,19 @@ func (m *ControllerRegistrationResponse) DecodeWith(src []byte, version int16, f
 	return d.End(src, i, &controllerRegistrationResponseInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ControllerRegistrationResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ControllerRegistrationResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")

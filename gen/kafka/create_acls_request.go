@@ -23,12 +23,12 @@ import (
 // (KIP-373).
 //
 //	field      versions  wire type
-//	Creations  1+        []AclCreation
+//	Creations  1+        []CreateAclsRequestAclCreation
 type CreateAclsRequest struct {
 	// ACLs to add; existing ones are not changed.
 	Creations []CreateAclsRequestAclCreation
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // CreateAclsRequestAclCreation is an element of CreateAclsRequest.Creations.
@@ -47,6 +47,8 @@ type CreateAclsRequest struct {
 type CreateAclsRequestAclCreation struct {
 	// Kind of resource: 2 topic, 3 group, 4 cluster, 5 transactional ID, 6
 	// delegation token, 7 user.
+	//
+	// With the default, 0, the broker closes the connection. Set another value.
 	//
 	// See kenum.ResourceType for named values.
 	ResourceType int8
@@ -73,15 +75,19 @@ type CreateAclsRequestAclCreation struct {
 	// idempotent write, 13 create tokens, 14 describe tokens, 15 two-phase
 	// commit.
 	//
+	// With the default, 0, the broker closes the connection. Set another value.
+	//
 	// See kenum.ACLOperation for named values.
 	Operation int8
 
 	// Effect of the ACL: 2 deny, 3 allow.
 	//
+	// With the default, 0, the broker closes the connection. Set another value.
+	//
 	// See kenum.ACLPermission for named values.
 	PermissionType int8
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewCreateAclsRequest returns a CreateAclsRequest with all fields set to
@@ -105,6 +111,10 @@ func (*CreateAclsRequest) Info() kwire.Info { return createAclsRequestInfo }
 // SetDefaults sets all fields to their defaults.
 func (m *CreateAclsRequest) SetDefaults() { *m = CreateAclsRequest{} }
 
+// NewResponse returns the response to this request: a CreateAclsResponse with
+// all fields set to their defaults.
+func (*CreateAclsRequest) NewResponse() *CreateAclsResponse { return NewCreateAclsResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *CreateAclsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 1 || version > 3 {
@@ -125,7 +135,7 @@ func (m *CreateAclsRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *CreateAclsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&createAclsRequestInfo, version, m == nil)
@@ -141,7 +151,7 @@ func (m *CreateAclsRequest) DecodeWith(src []byte, version int16, flags kwire.De
 // all fields set to their defaults.
 //
 // The caller must still set ResourceType, Operation and PermissionType: the
-// broker rejects the default 0, which means UNKNOWN.
+// default 0 means UNKNOWN, and the broker closes the connection.
 func NewCreateAclsRequestAclCreation() *CreateAclsRequestAclCreation {
 	m := new(CreateAclsRequestAclCreation)
 	m.SetDefaults()
@@ -155,8 +165,9 @@ func (m *CreateAclsRequestAclCreation) SetDefaults() {
 	}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *CreateAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = codec.AppendClassicLen(b, len(m.Creations))
 		for j, list := 0, m.Creations; j < len(list); j++ {
 			elem := &list[j]
@@ -165,10 +176,12 @@ func (m *CreateAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []
 			b = append(b, byte(elem.ResourcePatternType))
 			b = append(e.ClassicStringLen(b, len(elem.Principal), "Principal"), elem.Principal...)
 			b = append(e.ClassicStringLen(b, len(elem.Host), "Host"), elem.Host...)
+
 			b = codec.Extend(b, 2)
 			p := b[len(b)-2:]
 			p[0] = byte(elem.Operation)
 			p[1] = byte(elem.PermissionType)
+
 			if !elem.UnknownTags.IsEmpty() {
 				return e.InElement(e.NotFlexible(), "Creations", j)
 			}
@@ -176,11 +189,14 @@ func (m *CreateAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []
 				return e.InElement(b, "Creations", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.AppendCompactLen(b, len(m.Creations))
 	for j, list := 0, m.Creations; j < len(list); j++ {
 		elem := &list[j]
@@ -189,26 +205,31 @@ func (m *CreateAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []
 		b = append(b, byte(elem.ResourcePatternType))
 		b = append(e.CompactStringLen(b, len(elem.Principal), "Principal"), elem.Principal...)
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
+
 		b = codec.Extend(b, 2)
 		p := b[len(b)-2:]
 		p[0] = byte(elem.Operation)
 		p[1] = byte(elem.PermissionType)
+
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Creations", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *CreateAclsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form, 8, "Creations")
+	n, i := d.ArrayLen(b, i, form, 8, "Creations") // 8 is a lower bound on an element's size
 	if n > cap(m.Creations) || m.Creations == nil {
 		m.Creations = make([]CreateAclsRequestAclCreation, n)
 	}
 	m.Creations = m.Creations[:n]
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		for j, list := 0, m.Creations; j < len(list); j++ {
 			elem := &list[j]
 			if len(b)-i < 1 {
@@ -216,14 +237,18 @@ func (m *CreateAclsRequest) decode(d *codec.Decoder, b []byte, i int, version in
 			}
 			elem.ResourceType = int8(b[i])
 			i++
+
 			i = d.ClassicString(b, i, &elem.ResourceName, "ResourceName")
+
 			if i < 0 || len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "ResourcePatternType:1"), "Creations", j)
 			}
 			elem.ResourcePatternType = int8(b[i])
 			i++
+
 			i = d.ClassicString(b, i, &elem.Principal, "Principal")
 			i = d.ClassicString(b, i, &elem.Host, "Host")
+
 			if i < 0 || len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "Operation:1 PermissionType:1"), "Creations", j)
 			}
@@ -231,6 +256,7 @@ func (m *CreateAclsRequest) decode(d *codec.Decoder, b []byte, i int, version in
 			elem.Operation = int8(p[0])
 			elem.PermissionType = int8(p[1])
 			i += 2
+
 			codec.DropTags(&elem.UnknownTags)
 		}
 	} else {
@@ -241,14 +267,18 @@ func (m *CreateAclsRequest) decode(d *codec.Decoder, b []byte, i int, version in
 			}
 			elem.ResourceType = int8(b[i])
 			i++
+
 			i = d.CompactString(b, i, &elem.ResourceName, "ResourceName")
+
 			if i < 0 || len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "ResourcePatternType:1"), "Creations", j)
 			}
 			elem.ResourcePatternType = int8(b[i])
 			i++
+
 			i = d.CompactString(b, i, &elem.Principal, "Principal")
 			i = d.CompactString(b, i, &elem.Host, "Host")
+
 			if i < 0 || len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "Operation:1 PermissionType:1"), "Creations", j)
 			}
@@ -256,12 +286,14 @@ func (m *CreateAclsRequest) decode(d *codec.Decoder, b []byte, i int, version in
 			elem.Operation = int8(p[0])
 			elem.PermissionType = int8(p[1])
 			i += 2
+
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Creations", j)
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

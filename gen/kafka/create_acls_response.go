@@ -27,7 +27,7 @@ import (
 //
 //	field           versions  wire type
 //	ThrottleTimeMs  1+        int32
-//	Results         1+        []AclCreationResult
+//	Results         1+        []CreateAclsResponseAclCreationResult
 type CreateAclsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -36,7 +36,7 @@ type CreateAclsResponse struct {
 	// Outcome per ACL, in the order of Creations in the request.
 	Results []CreateAclsResponseAclCreationResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // CreateAclsResponseAclCreationResult is an element of
@@ -58,7 +58,7 @@ type CreateAclsResponseAclCreationResult struct {
 	// Can be null, default "".
 	ErrorMessage kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewCreateAclsResponse returns a CreateAclsResponse with all fields set to
@@ -101,7 +101,7 @@ func (m *CreateAclsResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *CreateAclsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&createAclsResponseInfo, version, m == nil)
@@ -128,9 +128,11 @@ func (m *CreateAclsResponseAclCreationResult) SetDefaults() {
 	}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *CreateAclsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 		b = codec.AppendClassicLen(b, len(m.Results))
 		for j, list := 0, m.Results; j < len(list); j++ {
 			elem := &list[j]
@@ -143,12 +145,16 @@ func (m *CreateAclsResponse) encode(e *codec.Encoder, b []byte, version int16) [
 				return e.InElement(b, "Results", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.Results))
 	for j, list := 0, m.Results; j < len(list); j++ {
 		elem := &list[j]
@@ -159,19 +165,23 @@ func (m *CreateAclsResponse) encode(e *codec.Encoder, b []byte, version int16) [
 			return e.InElement(b, "Results", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *CreateAclsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.ArrayLen(b, i, form, 4, "Results")
+
+	n, i := d.ArrayLen(b, i, form, 4, "Results") // 4 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = make([]CreateAclsResponseAclCreationResult, n)
 	}
 	m.Results = m.Results[:n]
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		for j, list := 0, m.Results; j < len(list); j++ {
 			elem := &list[j]
 			if len(b)-i < 2 {
@@ -179,6 +189,7 @@ func (m *CreateAclsResponse) decode(d *codec.Decoder, b []byte, i int, version i
 			}
 			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 			i += 2
+
 			i = d.ClassicNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
 			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
@@ -193,13 +204,15 @@ func (m *CreateAclsResponse) decode(d *codec.Decoder, b []byte, i int, version i
 			}
 			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 			i += 2
+
 			i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Results", j)
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

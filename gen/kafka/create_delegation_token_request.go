@@ -29,7 +29,7 @@ import (
 //	field               versions  wire type
 //	OwnerPrincipalType  3+        string, nullable
 //	OwnerPrincipalName  3+        string, nullable
-//	Renewers            1+        []CreatableRenewers
+//	Renewers            1+        []CreateDelegationTokenRequestCreatableRenewers
 //	MaxLifetimeMs       1+        int64
 type CreateDelegationTokenRequest struct {
 	// Kind of principal that should own the token, normally User; null makes
@@ -51,7 +51,7 @@ type CreateDelegationTokenRequest struct {
 	// uses the broker's limit (delegation.token.max.lifetime.ms).
 	MaxLifetimeMs int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // CreateDelegationTokenRequestCreatableRenewers is an element of
@@ -67,7 +67,7 @@ type CreateDelegationTokenRequestCreatableRenewers struct {
 	// Principal's name without its type, for instance alice.
 	PrincipalName string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewCreateDelegationTokenRequest returns a CreateDelegationTokenRequest with
@@ -100,6 +100,12 @@ func (m *CreateDelegationTokenRequest) SetDefaults() {
 	}
 }
 
+// NewResponse returns the response to this request: a
+// CreateDelegationTokenResponse with all fields set to their defaults.
+func (*CreateDelegationTokenRequest) NewResponse() *CreateDelegationTokenResponse {
+	return NewCreateDelegationTokenResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *CreateDelegationTokenRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 1 || version > 3 {
@@ -120,7 +126,7 @@ func (m *CreateDelegationTokenRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *CreateDelegationTokenRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&createDelegationTokenRequestInfo, version, m == nil)
@@ -144,14 +150,16 @@ func (m *CreateDelegationTokenRequestCreatableRenewers) SetDefaults() {
 	*m = CreateDelegationTokenRequestCreatableRenewers{}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *CreateDelegationTokenRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		if m.OwnerPrincipalType != kwire.StringOf("") {
 			return e.NotInVersionWithDefault("OwnerPrincipalType", "kwire.StringOf(\"\")")
 		}
 		if m.OwnerPrincipalName != kwire.StringOf("") {
 			return e.NotInVersionWithDefault("OwnerPrincipalName", "kwire.StringOf(\"\")")
 		}
+
 		b = codec.AppendClassicLen(b, len(m.Renewers))
 		if e.Failed() {
 			return b
@@ -167,12 +175,15 @@ func (m *CreateDelegationTokenRequest) encode(e *codec.Encoder, b []byte, versio
 				return e.InElement(b, "Renewers", j)
 			}
 		}
+
 		b = binary.BigEndian.AppendUint64(b, uint64(m.MaxLifetimeMs))
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	if version >= 3 {
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.OwnerPrincipalType), "OwnerPrincipalType"), m.OwnerPrincipalType)
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.OwnerPrincipalName), "OwnerPrincipalName"), m.OwnerPrincipalName)
@@ -184,6 +195,7 @@ func (m *CreateDelegationTokenRequest) encode(e *codec.Encoder, b []byte, versio
 			return e.NotInVersionWithDefault("OwnerPrincipalName", "kwire.StringOf(\"\")")
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Renewers))
 	if e.Failed() {
 		return b
@@ -197,10 +209,13 @@ func (m *CreateDelegationTokenRequest) encode(e *codec.Encoder, b []byte, versio
 			return e.InElement(b, "Renewers", j)
 		}
 	}
+
 	b = binary.BigEndian.AppendUint64(b, uint64(m.MaxLifetimeMs))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *CreateDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
 	if version >= 3 {
@@ -210,12 +225,13 @@ func (m *CreateDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i int,
 		m.OwnerPrincipalType = kwire.StringOf("")
 		m.OwnerPrincipalName = kwire.StringOf("")
 	}
-	n, i := d.ArrayLen(b, i, form, 3, "Renewers")
+
+	n, i := d.ArrayLen(b, i, form, 3, "Renewers") // 3 is a lower bound on an element's size
 	if n > cap(m.Renewers) || m.Renewers == nil {
 		m.Renewers = make([]CreateDelegationTokenRequestCreatableRenewers, n)
 	}
 	m.Renewers = m.Renewers[:n]
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		for j, list := 0, m.Renewers; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.PrincipalType, "PrincipalType")
@@ -231,12 +247,13 @@ func (m *CreateDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i int,
 			i = d.CompactString(b, i, &elem.PrincipalType, "PrincipalType")
 			i = d.CompactString(b, i, &elem.PrincipalName, "PrincipalName")
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Renewers", j)
 			}
 		}
 	}
+
 	m.MaxLifetimeMs, i = d.Int64(b, i, "MaxLifetimeMs")
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

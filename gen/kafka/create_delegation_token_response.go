@@ -78,7 +78,7 @@ type CreateDelegationTokenResponse struct {
 	// was exceeded.
 	ThrottleTimeMs int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewCreateDelegationTokenResponse returns a CreateDelegationTokenResponse
@@ -135,7 +135,7 @@ func (m *CreateDelegationTokenResponse) Decode(src []byte, version int16) error 
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *CreateDelegationTokenResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&createDelegationTokenResponseInfo, version, m == nil)
@@ -146,8 +146,9 @@ func (m *CreateDelegationTokenResponse) DecodeWith(src []byte, version int16, fl
 	return d.End(src, i, &createDelegationTokenResponseInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *CreateDelegationTokenResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 		b = append(e.ClassicStringLen(b, len(m.PrincipalType), "PrincipalType"), m.PrincipalType...)
 		b = append(e.ClassicStringLen(b, len(m.PrincipalName), "PrincipalName"), m.PrincipalName...)
@@ -157,11 +158,13 @@ func (m *CreateDelegationTokenResponse) encode(e *codec.Encoder, b []byte, versi
 		if m.TokenRequesterPrincipalName != "" {
 			return e.NotInVersion("TokenRequesterPrincipalName")
 		}
+
 		b = codec.Extend(b, 24)
 		p := b[len(b)-24:]
 		binary.BigEndian.PutUint64(p, uint64(m.IssueTimestampMs))
 		binary.BigEndian.PutUint64(p[8:], uint64(m.ExpiryTimestampMs))
 		binary.BigEndian.PutUint64(p[16:], uint64(m.MaxTimestampMs))
+
 		b = append(e.ClassicStringLen(b, len(m.TokenId), "TokenId"), m.TokenId...)
 		b = codec.AppendClassicLen(b, len(m.Hmac))
 		b = e.Content(b, m.Hmac)
@@ -171,6 +174,8 @@ func (m *CreateDelegationTokenResponse) encode(e *codec.Encoder, b []byte, versi
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	b = append(e.CompactStringLen(b, len(m.PrincipalType), "PrincipalType"), m.PrincipalType...)
 	b = append(e.CompactStringLen(b, len(m.PrincipalName), "PrincipalName"), m.PrincipalName...)
@@ -185,11 +190,13 @@ func (m *CreateDelegationTokenResponse) encode(e *codec.Encoder, b []byte, versi
 			return e.NotInVersion("TokenRequesterPrincipalName")
 		}
 	}
+
 	b = codec.Extend(b, 24)
 	p := b[len(b)-24:]
 	binary.BigEndian.PutUint64(p, uint64(m.IssueTimestampMs))
 	binary.BigEndian.PutUint64(p[8:], uint64(m.ExpiryTimestampMs))
 	binary.BigEndian.PutUint64(p[16:], uint64(m.MaxTimestampMs))
+
 	b = append(e.CompactStringLen(b, len(m.TokenId), "TokenId"), m.TokenId...)
 	b = codec.AppendCompactLen(b, len(m.Hmac))
 	b = e.Content(b, m.Hmac)
@@ -197,6 +204,8 @@ func (m *CreateDelegationTokenResponse) encode(e *codec.Encoder, b []byte, versi
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *CreateDelegationTokenResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")

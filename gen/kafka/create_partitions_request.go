@@ -22,7 +22,7 @@ import (
 // (KIP-599).
 //
 //	field         versions  wire type
-//	Topics        0+        []CreatePartitionsTopic
+//	Topics        0+        []CreatePartitionsRequestTopic
 //	TimeoutMs     0+        int32
 //	ValidateOnly  0+        bool
 type CreatePartitionsRequest struct {
@@ -30,12 +30,15 @@ type CreatePartitionsRequest struct {
 	Topics []CreatePartitionsRequestTopic
 
 	// Time in milliseconds to wait until the partitions exist.
+	//
+	// With the default, 0, a KRaft controller gives up before it changes
+	// anything. Set a time such as 30000.
 	TimeoutMs int32
 
 	// True to check the request without changing anything.
 	ValidateOnly bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // CreatePartitionsRequestTopic is an element of
@@ -47,7 +50,7 @@ type CreatePartitionsRequest struct {
 //	field        versions  wire type
 //	Name         0+        string
 //	Count        0+        int32
-//	Assignments  0+        []CreatePartitionsAssignment, nullable
+//	Assignments  0+        []CreatePartitionsRequestAssignment, nullable
 type CreatePartitionsRequestTopic struct {
 	// Name of the topic that this entry describes.
 	//
@@ -61,10 +64,12 @@ type CreatePartitionsRequestTopic struct {
 	// Brokers for the replicas of the new partitions, one entry per new
 	// partition in ascending order; null leaves the choice to the controller.
 	//
+	// The broker rejects the default. Add elements, or set it to nil.
+	//
 	// Can be null, default empty.
 	Assignments []CreatePartitionsRequestAssignment
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // CreatePartitionsRequestAssignment is an element of
@@ -76,7 +81,7 @@ type CreatePartitionsRequestAssignment struct {
 	// Node IDs of the brokers that get a replica, preferred leader first.
 	BrokerIds []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewCreatePartitionsRequest returns a CreatePartitionsRequest with all fields
@@ -100,6 +105,23 @@ func (*CreatePartitionsRequest) Info() kwire.Info { return createPartitionsReque
 // SetDefaults sets all fields to their defaults.
 func (m *CreatePartitionsRequest) SetDefaults() { *m = CreatePartitionsRequest{} }
 
+// FindTopic returns the first element of Topics with the given key, or nil if
+// there is none. It uses linear search.
+func (m *CreatePartitionsRequest) FindTopic(name string) *CreatePartitionsRequestTopic {
+	for i := range m.Topics {
+		if e := &m.Topics[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
+// NewResponse returns the response to this request: a CreatePartitionsResponse
+// with all fields set to their defaults.
+func (*CreatePartitionsRequest) NewResponse() *CreatePartitionsResponse {
+	return NewCreatePartitionsResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *CreatePartitionsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 3 {
@@ -120,7 +142,7 @@ func (m *CreatePartitionsRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *CreatePartitionsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 3 {
 		return codec.Unsupported(&createPartitionsRequestInfo, version, m == nil)
@@ -160,53 +182,63 @@ func NewCreatePartitionsRequestAssignment() *CreatePartitionsRequestAssignment {
 // SetDefaults sets all fields to their defaults.
 func (m *CreatePartitionsRequestAssignment) SetDefaults() { *m = CreatePartitionsRequestAssignment{} }
 
-// createPartitionsRequestSlabs batches the allocations of nested slices.
+// createPartitionsRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type createPartitionsRequestSlabs struct {
 	createPartitionsRequestAssignmentList codec.Slab[CreatePartitionsRequestAssignment]
 	int32s                                codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *CreatePartitionsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		b = codec.Extend(b, 5)
 		p := b[len(b)-5:]
 		binary.BigEndian.PutUint32(p, uint32(m.TimeoutMs))
 		p[4] = codec.BoolByte(m.ValidateOnly)
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
 		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	b = codec.Extend(b, 5)
 	p := b[len(b)-5:]
 	binary.BigEndian.PutUint32(p, uint32(m.TimeoutMs))
 	p[4] = codec.BoolByte(m.ValidateOnly)
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *CreatePartitionsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *createPartitionsRequestSlabs) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form, 7, "Topics")
+	n, i := d.ArrayLen(b, i, form, 7, "Topics") // 7 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[CreatePartitionsRequestTopic](n, &slabs.createPartitionsRequestAssignmentList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 				return d.InElement(i, "Topics", j)
@@ -219,14 +251,17 @@ func (m *CreatePartitionsRequest) decode(d *codec.Decoder, b []byte, i int, vers
 			}
 		}
 	}
+
 	m.TimeoutMs, i = d.Int32(b, i, "TimeoutMs")
 	m.ValidateOnly, i = d.Bool(b, i, "ValidateOnly")
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 2.
 func (m *CreatePartitionsRequestTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.Count))
+
 	b = codec.AppendClassicLen(b, codec.NullableLen(m.Assignments))
 	if e.Failed() {
 		return b
@@ -238,31 +273,35 @@ func (m *CreatePartitionsRequestTopic) encodeClassic(e *codec.Encoder, b []byte,
 			return e.InElement(e.NotFlexible(), "Assignments", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *CreatePartitionsRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *createPartitionsRequestSlabs, groups int) int {
+// decodeClassic is for versions before 2.
+func (m *CreatePartitionsRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *createPartitionsRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
+
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "Count:4")
 	}
 	m.Count = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
-	n, i := d.ClassicArrayLen(b, i, codec.Classic|codec.Nullable, 4, "Assignments")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic|codec.Nullable, 4, "Assignments") // 4 is a lower bound on an element's size
 	if n < 0 {
 		m.Assignments = nil
 	} else {
 		if n > cap(m.Assignments) || m.Assignments == nil {
-			m.Assignments = slabs.createPartitionsRequestAssignmentList.Make(n, groups, (len(b)-i)/4)
+			m.Assignments = slabs.createPartitionsRequestAssignmentList.Make(n, remaining, (len(b)-i)/4)
 		} else if n > len(m.Assignments) {
-			clear(m.Assignments[len(m.Assignments):n])
+			clear(m.Assignments[len(m.Assignments):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.Assignments = m.Assignments[:n]
 	}
-	assignmentsLeft := codec.Groups(groups, len(m.Assignments))
+	assignmentsLeft := codec.Groups(remaining, len(m.Assignments))
 	for j, list := 0, m.Assignments; j < len(list); j++ {
 		elem := &list[j]
 		i = d.ClassicInt32s(b, i, &elem.BrokerIds, &slabs.int32s, assignmentsLeft-j, "BrokerIds")
@@ -271,13 +310,16 @@ func (m *CreatePartitionsRequestTopic) decodeClassic(d *codec.Decoder, b []byte,
 			return d.InElement(i, "Assignments", j)
 		}
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 2 and later.
 func (m *CreatePartitionsRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.Count))
+
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.Assignments))
 	if e.Failed() {
 		return b
@@ -286,41 +328,46 @@ func (m *CreatePartitionsRequestTopic) encodeFlexible(e *codec.Encoder, b []byte
 		elem := &list[j]
 		b = codec.AppendCompactInt32s(b, elem.BrokerIds)
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Assignments", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *CreatePartitionsRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *createPartitionsRequestSlabs, groups int) int {
+// decodeFlexible is for version 2 and later.
+func (m *CreatePartitionsRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *createPartitionsRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
+
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "Count:4")
 	}
 	m.Count = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 2, "Assignments")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 2, "Assignments") // 2 is a lower bound on an element's size
 	if n < 0 {
 		m.Assignments = nil
 	} else {
 		if n > cap(m.Assignments) || m.Assignments == nil {
-			m.Assignments = slabs.createPartitionsRequestAssignmentList.Make(n, groups, (len(b)-i)/2)
+			m.Assignments = slabs.createPartitionsRequestAssignmentList.Make(n, remaining, (len(b)-i)/2)
 		} else if n > len(m.Assignments) {
-			clear(m.Assignments[len(m.Assignments):n])
+			clear(m.Assignments[len(m.Assignments):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.Assignments = m.Assignments[:n]
 	}
-	assignmentsLeft := codec.Groups(groups, len(m.Assignments))
+	assignmentsLeft := codec.Groups(remaining, len(m.Assignments))
 	for j, list := 0, m.Assignments; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactInt32s(b, i, &elem.BrokerIds, &slabs.int32s, assignmentsLeft-j, "BrokerIds")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Assignments", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -25,7 +25,7 @@ import (
 //
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
-//	Results         0+        []CreatePartitionsTopicResult
+//	Results         0+        []CreatePartitionsResponseTopicResult
 type CreatePartitionsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -34,7 +34,7 @@ type CreatePartitionsResponse struct {
 	// Outcome of adding partitions, one entry per topic.
 	Results []CreatePartitionsResponseTopicResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // CreatePartitionsResponseTopicResult is an element of
@@ -57,7 +57,7 @@ type CreatePartitionsResponseTopicResult struct {
 	// Can be null, default null.
 	ErrorMessage kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewCreatePartitionsResponse returns a CreatePartitionsResponse with all
@@ -100,7 +100,7 @@ func (m *CreatePartitionsResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *CreatePartitionsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 3 {
 		return codec.Unsupported(&createPartitionsResponseInfo, version, m == nil)
@@ -123,9 +123,11 @@ func (m *CreatePartitionsResponseTopicResult) SetDefaults() {
 	*m = CreatePartitionsResponseTopicResult{}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *CreatePartitionsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 		b = codec.AppendClassicLen(b, len(m.Results))
 		for j, list := 0, m.Results; j < len(list); j++ {
 			elem := &list[j]
@@ -139,12 +141,16 @@ func (m *CreatePartitionsResponse) encode(e *codec.Encoder, b []byte, version in
 				return e.InElement(b, "Results", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.Results))
 	for j, list := 0, m.Results; j < len(list); j++ {
 		elem := &list[j]
@@ -156,26 +162,32 @@ func (m *CreatePartitionsResponse) encode(e *codec.Encoder, b []byte, version in
 			return e.InElement(b, "Results", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *CreatePartitionsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.ArrayLen(b, i, form, 5, "Results")
+
+	n, i := d.ArrayLen(b, i, form, 5, "Results") // 5 is a lower bound on an element's size
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = make([]CreatePartitionsResponseTopicResult, n)
 	}
 	m.Results = m.Results[:n]
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		for j, list := 0, m.Results; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.Name, "Name")
+
 			if i < 0 || len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Results", j)
 			}
 			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 			i += 2
+
 			i = d.ClassicNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
 			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
@@ -186,18 +198,21 @@ func (m *CreatePartitionsResponse) decode(d *codec.Decoder, b []byte, i int, ver
 		for j, list := 0, m.Results; j < len(list); j++ {
 			elem := &list[j]
 			i = d.CompactString(b, i, &elem.Name, "Name")
+
 			if i < 0 || len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Results", j)
 			}
 			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 			i += 2
+
 			i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Results", j)
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

@@ -36,9 +36,9 @@ import (
 // [NewCreateTopicsRequest].
 //
 //	field         versions  wire type
-//	Topics        2+        []CreatableTopic
-//	timeoutMs     2+        int32
-//	validateOnly  2+        bool
+//	Topics        2+        []CreateTopicsRequestCreatableTopic
+//	TimeoutMs     2+        int32
+//	ValidateOnly  2+        bool
 type CreateTopicsRequest struct {
 	// Topics to create, one entry per topic.
 	Topics []CreateTopicsRequestCreatableTopic
@@ -51,7 +51,7 @@ type CreateTopicsRequest struct {
 	// True to check the request without changing anything.
 	ValidateOnly bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // CreateTopicsRequestCreatableTopic is an element of
@@ -61,8 +61,8 @@ type CreateTopicsRequest struct {
 //	Name               2+        string
 //	NumPartitions      2+        int32
 //	ReplicationFactor  2+        int16
-//	Assignments        2+        []CreatableReplicaAssignment
-//	Configs            2+        []CreatableTopicConfig
+//	Assignments        2+        []CreateTopicsRequestCreatableReplicaAssignment
+//	Configs            2+        []CreateTopicsRequestCreatableTopicConfig
 type CreateTopicsRequestCreatableTopic struct {
 	// Name that the topic should have: up to 249 letters, digits, dots,
 	// underscores and hyphens.
@@ -87,7 +87,7 @@ type CreateTopicsRequestCreatableTopic struct {
 	// key.
 	Configs []CreateTopicsRequestCreatableTopicConfig
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // CreateTopicsRequestCreatableReplicaAssignment is an element of
@@ -105,7 +105,7 @@ type CreateTopicsRequestCreatableReplicaAssignment struct {
 	// Node IDs of the brokers that get a replica, preferred leader first.
 	BrokerIds []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // CreateTopicsRequestCreatableTopicConfig is an element of
@@ -128,7 +128,7 @@ type CreateTopicsRequestCreatableTopicConfig struct {
 	// Can be null, default "".
 	Value kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewCreateTopicsRequest returns a CreateTopicsRequest with all fields set to
@@ -160,6 +160,21 @@ func (m *CreateTopicsRequest) SetDefaults() {
 	}
 }
 
+// FindTopic returns the first element of Topics with the given key, or nil if
+// there is none. It uses linear search.
+func (m *CreateTopicsRequest) FindTopic(name string) *CreateTopicsRequestCreatableTopic {
+	for i := range m.Topics {
+		if e := &m.Topics[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
+// NewResponse returns the response to this request: a CreateTopicsResponse
+// with all fields set to their defaults.
+func (*CreateTopicsRequest) NewResponse() *CreateTopicsResponse { return NewCreateTopicsResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *CreateTopicsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 2 || version > 7 {
@@ -180,7 +195,7 @@ func (m *CreateTopicsRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *CreateTopicsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 2 || version > 7 {
 		return codec.Unsupported(&createTopicsRequestInfo, version, m == nil)
@@ -201,6 +216,28 @@ func NewCreateTopicsRequestCreatableTopic() *CreateTopicsRequestCreatableTopic {
 
 // SetDefaults sets all fields to their defaults.
 func (m *CreateTopicsRequestCreatableTopic) SetDefaults() { *m = CreateTopicsRequestCreatableTopic{} }
+
+// FindAssignment returns the first element of Assignments with the given key,
+// or nil if there is none. It uses linear search.
+func (m *CreateTopicsRequestCreatableTopic) FindAssignment(partitionIndex int32) *CreateTopicsRequestCreatableReplicaAssignment {
+	for i := range m.Assignments {
+		if e := &m.Assignments[i]; e.PartitionIndex == partitionIndex {
+			return e
+		}
+	}
+	return nil
+}
+
+// FindConfig returns the first element of Configs with the given key, or nil
+// if there is none. It uses linear search.
+func (m *CreateTopicsRequestCreatableTopic) FindConfig(name string) *CreateTopicsRequestCreatableTopicConfig {
+	for i := range m.Configs {
+		if e := &m.Configs[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
 
 // NewCreateTopicsRequestCreatableReplicaAssignment returns a
 // CreateTopicsRequestCreatableReplicaAssignment with all fields set to their
@@ -230,53 +267,63 @@ func (m *CreateTopicsRequestCreatableTopicConfig) SetDefaults() {
 	}
 }
 
-// createTopicsRequestSlabs batches the allocations of nested slices.
+// createTopicsRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type createTopicsRequestSlabs struct {
 	createTopicsRequestCreatableReplicaAssignmentList codec.Slab[CreateTopicsRequestCreatableReplicaAssignment]
 	createTopicsRequestCreatableTopicConfigList       codec.Slab[CreateTopicsRequestCreatableTopicConfig]
 	int32s                                            codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *CreateTopicsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 4 {
+	if version <= 4 { // not flexible
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		b = codec.Extend(b, 5)
 		p := b[len(b)-5:]
 		binary.BigEndian.PutUint32(p, uint32(m.TimeoutMs))
 		p[4] = codec.BoolByte(m.ValidateOnly)
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
 		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	b = codec.Extend(b, 5)
 	p := b[len(b)-5:]
 	binary.BigEndian.PutUint32(p, uint32(m.TimeoutMs))
 	p[4] = codec.BoolByte(m.ValidateOnly)
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *CreateTopicsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsRequestSlabs) int {
 	form := codec.FormOf(version >= 5)
-	n, i := d.ArrayLen(b, i, form, 10, "Topics")
+	n, i := d.ArrayLen(b, i, form, 10, "Topics") // 10 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[CreateTopicsRequestCreatableTopic](n, &slabs.createTopicsRequestCreatableReplicaAssignmentList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	if version <= 4 {
+	if version <= 4 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 				return d.InElement(i, "Topics", j)
@@ -289,17 +336,21 @@ func (m *CreateTopicsRequest) decode(d *codec.Decoder, b []byte, i int, version 
 			}
 		}
 	}
+
 	m.TimeoutMs, i = d.Int32(b, i, "timeoutMs")
 	m.ValidateOnly, i = d.Bool(b, i, "validateOnly")
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 5.
 func (m *CreateTopicsRequestCreatableTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.NumPartitions))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ReplicationFactor))
+
 	b = codec.AppendClassicLen(b, len(m.Assignments))
 	if e.Failed() {
 		return b
@@ -312,6 +363,7 @@ func (m *CreateTopicsRequestCreatableTopic) encodeClassic(e *codec.Encoder, b []
 			return e.InElement(e.NotFlexible(), "Assignments", j)
 		}
 	}
+
 	b = codec.AppendClassicLen(b, len(m.Configs))
 	for j, list := 0, m.Configs; j < len(list); j++ {
 		elem := &list[j]
@@ -324,14 +376,17 @@ func (m *CreateTopicsRequestCreatableTopic) encodeClassic(e *codec.Encoder, b []
 			return e.InElement(b, "Configs", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *CreateTopicsRequestCreatableTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsRequestSlabs, groups int) int {
+// decodeClassic is for versions before 5.
+func (m *CreateTopicsRequestCreatableTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
+
 	if i < 0 || len(b)-i < 6 {
 		return d.ShortRun(b, i, "NumPartitions:4 ReplicationFactor:2")
 	}
@@ -339,14 +394,15 @@ func (m *CreateTopicsRequestCreatableTopic) decodeClassic(d *codec.Decoder, b []
 	m.NumPartitions = int32(binary.BigEndian.Uint32(p))
 	m.ReplicationFactor = int16(binary.BigEndian.Uint16(p[4:]))
 	i += 6
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 8, "Assignments")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 8, "Assignments") // 8 is a lower bound on an element's size
 	if n > cap(m.Assignments) || m.Assignments == nil {
-		m.Assignments = slabs.createTopicsRequestCreatableReplicaAssignmentList.Make(n, groups, (len(b)-i)/8)
+		m.Assignments = slabs.createTopicsRequestCreatableReplicaAssignmentList.Make(n, remaining, (len(b)-i)/8)
 	} else if n > len(m.Assignments) {
-		clear(m.Assignments[len(m.Assignments):n])
+		clear(m.Assignments[len(m.Assignments):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Assignments = m.Assignments[:n]
-	assignmentsLeft := codec.Groups(groups, len(m.Assignments))
+	assignmentsLeft := codec.Groups(remaining, len(m.Assignments))
 	for j, list := 0, m.Assignments; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 4 {
@@ -354,15 +410,17 @@ func (m *CreateTopicsRequestCreatableTopic) decodeClassic(d *codec.Decoder, b []
 		}
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(b[i:]))
 		i += 4
+
 		i = d.ClassicInt32s(b, i, &elem.BrokerIds, &slabs.int32s, assignmentsLeft-j, "BrokerIds")
 		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Assignments", j)
 		}
 	}
-	n, i = d.ClassicArrayLen(b, i, codec.Classic, 4, "Configs")
+
+	n, i = d.ClassicArrayLen(b, i, codec.Classic, 4, "Configs") // 4 is a lower bound on an element's size
 	if n > cap(m.Configs) || m.Configs == nil {
-		m.Configs = slabs.createTopicsRequestCreatableTopicConfigList.Make(n, groups, (len(b)-i)/4)
+		m.Configs = slabs.createTopicsRequestCreatableTopicConfigList.Make(n, remaining, (len(b)-i)/4)
 	}
 	m.Configs = m.Configs[:n]
 	for j, list := 0, m.Configs; j < len(list); j++ {
@@ -374,16 +432,20 @@ func (m *CreateTopicsRequestCreatableTopic) decodeClassic(d *codec.Decoder, b []
 			return d.InElement(i, "Configs", j)
 		}
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 5 and later.
 func (m *CreateTopicsRequestCreatableTopic) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.NumPartitions))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ReplicationFactor))
+
 	b = codec.AppendCompactLen(b, len(m.Assignments))
 	if e.Failed() {
 		return b
@@ -393,11 +455,12 @@ func (m *CreateTopicsRequestCreatableTopic) encodeFlexible(e *codec.Encoder, b [
 		b = binary.BigEndian.AppendUint32(b, uint32(elem.PartitionIndex))
 		b = codec.AppendCompactInt32s(b, elem.BrokerIds)
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Assignments", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Configs))
 	for j, list := 0, m.Configs; j < len(list); j++ {
 		elem := &list[j]
@@ -408,11 +471,14 @@ func (m *CreateTopicsRequestCreatableTopic) encodeFlexible(e *codec.Encoder, b [
 			return e.InElement(b, "Configs", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *CreateTopicsRequestCreatableTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsRequestSlabs, groups int) int {
+// decodeFlexible is for version 5 and later.
+func (m *CreateTopicsRequestCreatableTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
+
 	if i < 0 || len(b)-i < 6 {
 		return d.ShortRun(b, i, "NumPartitions:4 ReplicationFactor:2")
 	}
@@ -420,14 +486,15 @@ func (m *CreateTopicsRequestCreatableTopic) decodeFlexible(d *codec.Decoder, b [
 	m.NumPartitions = int32(binary.BigEndian.Uint32(p))
 	m.ReplicationFactor = int16(binary.BigEndian.Uint16(p[4:]))
 	i += 6
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Assignments")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Assignments") // 6 is a lower bound on an element's size
 	if n > cap(m.Assignments) || m.Assignments == nil {
-		m.Assignments = slabs.createTopicsRequestCreatableReplicaAssignmentList.Make(n, groups, (len(b)-i)/6)
+		m.Assignments = slabs.createTopicsRequestCreatableReplicaAssignmentList.Make(n, remaining, (len(b)-i)/6)
 	} else if n > len(m.Assignments) {
-		clear(m.Assignments[len(m.Assignments):n])
+		clear(m.Assignments[len(m.Assignments):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Assignments = m.Assignments[:n]
-	assignmentsLeft := codec.Groups(groups, len(m.Assignments))
+	assignmentsLeft := codec.Groups(remaining, len(m.Assignments))
 	for j, list := 0, m.Assignments; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 4 {
@@ -435,16 +502,18 @@ func (m *CreateTopicsRequestCreatableTopic) decodeFlexible(d *codec.Decoder, b [
 		}
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(b[i:]))
 		i += 4
+
 		i = d.CompactInt32s(b, i, &elem.BrokerIds, &slabs.int32s, assignmentsLeft-j, "BrokerIds")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Assignments", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "Configs")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "Configs") // 3 is a lower bound on an element's size
 	if n > cap(m.Configs) || m.Configs == nil {
-		m.Configs = slabs.createTopicsRequestCreatableTopicConfigList.Make(n, groups, (len(b)-i)/3)
+		m.Configs = slabs.createTopicsRequestCreatableTopicConfigList.Make(n, remaining, (len(b)-i)/3)
 	}
 	m.Configs = m.Configs[:n]
 	for j, list := 0, m.Configs; j < len(list); j++ {
@@ -452,10 +521,11 @@ func (m *CreateTopicsRequestCreatableTopic) decodeFlexible(d *codec.Decoder, b [
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		i = d.CompactNullString(b, i, &elem.Value, "Value")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Configs", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

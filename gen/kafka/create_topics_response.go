@@ -35,7 +35,7 @@ import (
 //
 //	field           versions  wire type
 //	ThrottleTimeMs  2+        int32
-//	Topics          2+        []CreatableTopicResult
+//	Topics          2+        []CreateTopicsResponseCreatableTopicResult
 type CreateTopicsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -44,7 +44,7 @@ type CreateTopicsResponse struct {
 	// Outcome of the creation, one entry per requested topic.
 	Topics []CreateTopicsResponseCreatableTopicResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // CreateTopicsResponseCreatableTopicResult is an element of
@@ -62,7 +62,7 @@ type CreateTopicsResponse struct {
 //	TopicConfigErrorCode  5+        int16, tag 0
 //	NumPartitions         5+        int32
 //	ReplicationFactor     5+        int16
-//	Configs               5+        []CreatableTopicConfigs, nullable
+//	Configs               5+        []CreateTopicsResponseCreatableTopicConfigs, nullable
 type CreateTopicsResponseCreatableTopicResult struct {
 	// Name of the topic that this entry describes.
 	//
@@ -71,7 +71,7 @@ type CreateTopicsResponseCreatableTopicResult struct {
 
 	// UUID given to the created topic (KIP-516); zero with an error.
 	//
-	// Versions 7+ (omitted in others).
+	// Versions 7+ (silently omitted in others).
 	TopicId kwire.UUID
 
 	// Error code that applies to the whole topic; 0 means success.
@@ -87,28 +87,28 @@ type CreateTopicsResponseCreatableTopicResult struct {
 	// although the topic was created, such as TOPIC_AUTHORIZATION_FAILED; 0
 	// when they are included.
 	//
-	// Versions 5+ (omitted in others).
+	// Versions 5+ (silently omitted in others).
 	TopicConfigErrorCode kerror.Code
 
 	// How many partitions the topic has; -1 with an error or when the caller is
 	// not allowed to see it (KIP-525).
 	//
-	// Versions 5+ (omitted in others), default -1.
+	// Versions 5+ (silently omitted in others), default -1.
 	NumPartitions int32
 
 	// How many replicas each partition has; -1 with an error or when the caller
 	// is not allowed to see it (KIP-525).
 	//
-	// Versions 5+ (omitted in others), default -1.
+	// Versions 5+ (silently omitted in others), default -1.
 	ReplicationFactor int16
 
 	// All settings of the topic, one entry per key; null when the caller is not
 	// allowed to see them (KIP-525).
 	//
-	// Versions 5+ (omitted in others), can be null, default empty.
+	// Versions 5+ (silently omitted in others), can be null, default empty.
 	Configs []CreateTopicsResponseCreatableTopicConfigs
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // CreateTopicsResponseCreatableTopicConfigs is an element of
@@ -144,8 +144,8 @@ type CreateTopicsResponseCreatableTopicConfigs struct {
 	// of all brokers, 4 broker's file, 5 built-in default; 0 and -1 are
 	// unknown.
 	//
-	// Versions 5+ (omitted in others), default -1, see kenum.ConfigSource for
-	// named values.
+	// Versions 5+ (silently omitted in others), default -1, see
+	// kenum.ConfigSource for named values.
 	ConfigSource int8
 
 	// True for secrets such as passwords, whose value is never returned.
@@ -153,7 +153,7 @@ type CreateTopicsResponseCreatableTopicConfigs struct {
 	// Versions 5+.
 	IsSensitive bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewCreateTopicsResponse returns a CreateTopicsResponse with all fields set
@@ -176,6 +176,17 @@ func (*CreateTopicsResponse) Info() kwire.Info { return createTopicsResponseInfo
 // SetDefaults sets all fields to their defaults.
 func (m *CreateTopicsResponse) SetDefaults() { *m = CreateTopicsResponse{} }
 
+// FindTopic returns the first element of Topics with the given key, or nil if
+// there is none. It uses linear search.
+func (m *CreateTopicsResponse) FindTopic(name string) *CreateTopicsResponseCreatableTopicResult {
+	for i := range m.Topics {
+		if e := &m.Topics[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *CreateTopicsResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 2 || version > 7 {
@@ -196,7 +207,7 @@ func (m *CreateTopicsResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *CreateTopicsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 2 || version > 7 {
 		return codec.Unsupported(&createTopicsResponseInfo, version, m == nil)
@@ -247,46 +258,57 @@ func (m *CreateTopicsResponseCreatableTopicConfigs) SetDefaults() {
 	}
 }
 
-// createTopicsResponseSlabs batches the allocations of nested slices.
+// createTopicsResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type createTopicsResponseSlabs struct {
 	createTopicsResponseCreatableTopicConfigsList codec.Slab[CreateTopicsResponseCreatableTopicConfigs]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *CreateTopicsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 4 {
+	if version <= 4 { // not flexible
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
 		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *CreateTopicsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsResponseSlabs) int {
 	form := codec.FormOf(version >= 5)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.ArrayLen(b, i, form, 6, "Topics")
+
+	n, i := d.ArrayLen(b, i, form, 6, "Topics") // 6 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[CreateTopicsResponseCreatableTopicResult](n, &slabs.createTopicsResponseCreatableTopicConfigsList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	if version <= 4 {
+	if version <= 4 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 				return d.InElement(i, "Topics", j)
@@ -299,9 +321,11 @@ func (m *CreateTopicsResponse) decode(d *codec.Decoder, b []byte, i int, version
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 5.
 func (m *CreateTopicsResponseCreatableTopicResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
@@ -312,14 +336,17 @@ func (m *CreateTopicsResponseCreatableTopicResult) encodeClassic(e *codec.Encode
 	return b
 }
 
-func (m *CreateTopicsResponseCreatableTopicResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsResponseSlabs, groups int) int {
+// decodeClassic is for versions before 5.
+func (m *CreateTopicsResponseCreatableTopicResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 	m.TopicId = kwire.UUID{}
+
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 	i += 2
+
 	i = d.ClassicNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 	m.TopicConfigErrorCode = 0
 	m.NumPartitions = -1
@@ -329,6 +356,7 @@ func (m *CreateTopicsResponseCreatableTopicResult) decodeClassic(d *codec.Decode
 	return i
 }
 
+// encodeFlexible is for version 5 and later.
 func (m *CreateTopicsResponseCreatableTopicResult) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	if version >= 7 {
@@ -336,10 +364,12 @@ func (m *CreateTopicsResponseCreatableTopicResult) encodeFlexible(e *codec.Encod
 	}
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.NumPartitions))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ReplicationFactor))
+
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.Configs))
 	if e.Failed() {
 		return b
@@ -348,39 +378,48 @@ func (m *CreateTopicsResponseCreatableTopicResult) encodeFlexible(e *codec.Encod
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value)
+
 		b = codec.Extend(b, 3)
 		p := b[len(b)-3:]
 		p[0] = codec.BoolByte(elem.ReadOnly)
 		p[1] = byte(elem.ConfigSource)
 		p[2] = codec.BoolByte(elem.IsSensitive)
+
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Configs", j)
 		}
 	}
+
 	if m.TopicConfigErrorCode != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *CreateTopicsResponseCreatableTopicResult) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if m.TopicConfigErrorCode != 0 {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if m.TopicConfigErrorCode != 0 {
 		b, start = e.BeginTag(b, 0)
 		b = binary.BigEndian.AppendUint16(b, uint16(m.TopicConfigErrorCode))
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
-func (m *CreateTopicsResponseCreatableTopicResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsResponseSlabs, groups int) int {
+// decodeFlexible is for version 5 and later.
+func (m *CreateTopicsResponseCreatableTopicResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
+
 	if version >= 7 {
 		if i < 0 || len(b)-i < 16 {
 			return d.ShortRun(b, i, "TopicId:16")
@@ -390,12 +429,15 @@ func (m *CreateTopicsResponseCreatableTopicResult) decodeFlexible(d *codec.Decod
 	} else {
 		m.TopicId = kwire.UUID{}
 	}
+
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 	i += 2
+
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
+
 	if i < 0 || len(b)-i < 6 {
 		return d.ShortRun(b, i, "NumPartitions:4 ReplicationFactor:2")
 	}
@@ -403,12 +445,13 @@ func (m *CreateTopicsResponseCreatableTopicResult) decodeFlexible(d *codec.Decod
 	m.NumPartitions = int32(binary.BigEndian.Uint32(p))
 	m.ReplicationFactor = int16(binary.BigEndian.Uint16(p[4:]))
 	i += 6
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 6, "Configs")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 6, "Configs") // 6 is a lower bound on an element's size
 	if n < 0 {
 		m.Configs = nil
 	} else {
 		if n > cap(m.Configs) || m.Configs == nil {
-			m.Configs = slabs.createTopicsResponseCreatableTopicConfigsList.Make(n, groups, (len(b)-i)/6)
+			m.Configs = slabs.createTopicsResponseCreatableTopicConfigsList.Make(n, remaining, (len(b)-i)/6)
 		}
 		m.Configs = m.Configs[:n]
 	}
@@ -416,6 +459,7 @@ func (m *CreateTopicsResponseCreatableTopicResult) decodeFlexible(d *codec.Decod
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		i = d.CompactNullString(b, i, &elem.Value, "Value")
+
 		if i < 0 || len(b)-i < 3 {
 			return d.InElement(d.ShortRun(b, i, "ReadOnly:1 ConfigSource:1 IsSensitive:1"), "Configs", j)
 		}
@@ -424,22 +468,26 @@ func (m *CreateTopicsResponseCreatableTopicResult) decodeFlexible(d *codec.Decod
 		elem.ConfigSource = int8(p[1])
 		elem.IsSensitive = p[2] != 0
 		i += 3
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Configs", j)
 		}
 	}
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.TopicConfigErrorCode = 0
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
-	return m.decodeTags(d, b, i, version, slabs, groups)
+	return m.decodeTags(d, b, i, version, slabs, remaining)
 }
 
-func (m *CreateTopicsResponseCreatableTopicResult) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsResponseSlabs, groups int) int {
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+func (m *CreateTopicsResponseCreatableTopicResult) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsResponseSlabs, remaining int) int {
 	var found [1]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -452,6 +500,7 @@ func (m *CreateTopicsResponseCreatableTopicResult) decodeTags(d *codec.Decoder, 
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.TopicConfigErrorCode = 0
 	}

@@ -31,7 +31,7 @@ type DefaultPrincipalData struct {
 	// which among other things prevents it from creating further tokens.
 	TokenAuthenticated bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDefaultPrincipalData returns a DefaultPrincipalData with all fields set
@@ -73,7 +73,7 @@ func (m *DefaultPrincipalData) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DefaultPrincipalData) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&defaultPrincipalDataInfo, version, m == nil)
@@ -85,6 +85,7 @@ func (m *DefaultPrincipalData) DecodeWith(src []byte, version int16, flags kwire
 	return d.End(src, i, &defaultPrincipalDataInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DefaultPrincipalData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Type), "Type"), m.Type...)
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
@@ -92,6 +93,8 @@ func (m *DefaultPrincipalData) encode(e *codec.Encoder, b []byte, version int16)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DefaultPrincipalData) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactString(b, i, &m.Type, "Type")
 	i = d.CompactString(b, i, &m.Name, "Name")

@@ -21,13 +21,13 @@ import (
 // Version 3 supports users as resources (KIP-373).
 //
 //	field    versions  wire type
-//	Filters  1+        []DeleteAclsFilter
+//	Filters  1+        []DeleteAclsRequestFilter
 type DeleteAclsRequest struct {
 	// Filters that select what to remove. An ACL is removed when it meets all
 	// conditions of at least one of them.
 	Filters []DeleteAclsRequestFilter
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DeleteAclsRequestFilter is an element of DeleteAclsRequest.Filters.
@@ -49,11 +49,16 @@ type DeleteAclsRequestFilter struct {
 	// 4 cluster, 5 transactional ID, 6 delegation token, 7 user (version 3+,
 	// KIP-373).
 	//
+	// With the default, 0, the broker closes the connection. Set another value.
+	//
 	// See kenum.ResourceType for named values.
 	ResourceTypeFilter int8
 
 	// Resource name that the ACLs must have, compared according to
 	// PatternTypeFilter; null matches all names.
+	//
+	// The default, "", silently matches no ACL. Set it to a value, or to null
+	// (the zero value).
 	//
 	// Can be null, default "".
 	ResourceNameFilter kwire.NullString
@@ -62,16 +67,24 @@ type DeleteAclsRequestFilter struct {
 	// them. 2 (match) finds every ACL that applies to the named resource, be it
 	// literal, prefixed or * (KIP-290).
 	//
+	// The default silently skips prefixed ACLs. Set it to 1 to include them.
+	//
 	// Default 3, see kenum.PatternType for named values.
 	PatternTypeFilter int8
 
 	// Principal that the ACLs must be about, such as User:alice; null matches
 	// every principal.
 	//
+	// The default, "", silently matches no ACL. Set it to a value, or to null
+	// (the zero value).
+	//
 	// Can be null, default "".
 	PrincipalFilter kwire.NullString
 
 	// Client address that the ACLs must be about; null matches every address.
+	//
+	// The default, "", silently matches no ACL. Set it to a value, or to null
+	// (the zero value).
 	//
 	// Can be null, default "".
 	HostFilter kwire.NullString
@@ -81,15 +94,19 @@ type DeleteAclsRequestFilter struct {
 	// configs, 11 alter configs, 12 idempotent write, 13 create tokens, 14
 	// describe tokens, 15 two-phase commit.
 	//
+	// With the default, 0, the broker closes the connection. Set another value.
+	//
 	// See kenum.ACLOperation for named values.
 	Operation int8
 
 	// Effect that the ACLs must have: 1 either one, 2 deny, 3 allow.
 	//
+	// With the default, 0, the broker closes the connection. Set another value.
+	//
 	// See kenum.ACLPermission for named values.
 	PermissionType int8
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDeleteAclsRequest returns a DeleteAclsRequest with all fields set to
@@ -113,6 +130,10 @@ func (*DeleteAclsRequest) Info() kwire.Info { return deleteAclsRequestInfo }
 // SetDefaults sets all fields to their defaults.
 func (m *DeleteAclsRequest) SetDefaults() { *m = DeleteAclsRequest{} }
 
+// NewResponse returns the response to this request: a DeleteAclsResponse with
+// all fields set to their defaults.
+func (*DeleteAclsRequest) NewResponse() *DeleteAclsResponse { return NewDeleteAclsResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DeleteAclsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 1 || version > 3 {
@@ -133,7 +154,7 @@ func (m *DeleteAclsRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DeleteAclsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&deleteAclsRequestInfo, version, m == nil)
@@ -149,7 +170,7 @@ func (m *DeleteAclsRequest) DecodeWith(src []byte, version int16, flags kwire.De
 // set to their defaults.
 //
 // The caller must still set ResourceTypeFilter, Operation and PermissionType:
-// the broker rejects the default 0, which means UNKNOWN.
+// the default 0 means UNKNOWN, and the broker closes the connection.
 //
 // The caller must still set ResourceNameFilter, PrincipalFilter and
 // HostFilter: the default "" is not a wildcard, so the filter silently misses
@@ -170,8 +191,9 @@ func (m *DeleteAclsRequestFilter) SetDefaults() {
 	}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DeleteAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = codec.AppendClassicLen(b, len(m.Filters))
 		for j, list := 0, m.Filters; j < len(list); j++ {
 			elem := &list[j]
@@ -180,10 +202,12 @@ func (m *DeleteAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []
 			b = append(b, byte(elem.PatternTypeFilter))
 			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.PrincipalFilter), "PrincipalFilter"), elem.PrincipalFilter)
 			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.HostFilter), "HostFilter"), elem.HostFilter)
+
 			b = codec.Extend(b, 2)
 			p := b[len(b)-2:]
 			p[0] = byte(elem.Operation)
 			p[1] = byte(elem.PermissionType)
+
 			if !elem.UnknownTags.IsEmpty() {
 				return e.InElement(e.NotFlexible(), "Filters", j)
 			}
@@ -191,11 +215,14 @@ func (m *DeleteAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []
 				return e.InElement(b, "Filters", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.AppendCompactLen(b, len(m.Filters))
 	for j, list := 0, m.Filters; j < len(list); j++ {
 		elem := &list[j]
@@ -204,26 +231,31 @@ func (m *DeleteAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []
 		b = append(b, byte(elem.PatternTypeFilter))
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.PrincipalFilter), "PrincipalFilter"), elem.PrincipalFilter)
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.HostFilter), "HostFilter"), elem.HostFilter)
+
 		b = codec.Extend(b, 2)
 		p := b[len(b)-2:]
 		p[0] = byte(elem.Operation)
 		p[1] = byte(elem.PermissionType)
+
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Filters", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DeleteAclsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form, 8, "Filters")
+	n, i := d.ArrayLen(b, i, form, 8, "Filters") // 8 is a lower bound on an element's size
 	if n > cap(m.Filters) || m.Filters == nil {
 		m.Filters = make([]DeleteAclsRequestFilter, n)
 	}
 	m.Filters = m.Filters[:n]
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		for j, list := 0, m.Filters; j < len(list); j++ {
 			elem := &list[j]
 			if len(b)-i < 1 {
@@ -231,14 +263,18 @@ func (m *DeleteAclsRequest) decode(d *codec.Decoder, b []byte, i int, version in
 			}
 			elem.ResourceTypeFilter = int8(b[i])
 			i++
+
 			i = d.ClassicNullString(b, i, &elem.ResourceNameFilter, "ResourceNameFilter")
+
 			if i < 0 || len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "PatternTypeFilter:1"), "Filters", j)
 			}
 			elem.PatternTypeFilter = int8(b[i])
 			i++
+
 			i = d.ClassicNullString(b, i, &elem.PrincipalFilter, "PrincipalFilter")
 			i = d.ClassicNullString(b, i, &elem.HostFilter, "HostFilter")
+
 			if i < 0 || len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "Operation:1 PermissionType:1"), "Filters", j)
 			}
@@ -246,6 +282,7 @@ func (m *DeleteAclsRequest) decode(d *codec.Decoder, b []byte, i int, version in
 			elem.Operation = int8(p[0])
 			elem.PermissionType = int8(p[1])
 			i += 2
+
 			codec.DropTags(&elem.UnknownTags)
 		}
 	} else {
@@ -256,14 +293,18 @@ func (m *DeleteAclsRequest) decode(d *codec.Decoder, b []byte, i int, version in
 			}
 			elem.ResourceTypeFilter = int8(b[i])
 			i++
+
 			i = d.CompactNullString(b, i, &elem.ResourceNameFilter, "ResourceNameFilter")
+
 			if i < 0 || len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "PatternTypeFilter:1"), "Filters", j)
 			}
 			elem.PatternTypeFilter = int8(b[i])
 			i++
+
 			i = d.CompactNullString(b, i, &elem.PrincipalFilter, "PrincipalFilter")
 			i = d.CompactNullString(b, i, &elem.HostFilter, "HostFilter")
+
 			if i < 0 || len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "Operation:1 PermissionType:1"), "Filters", j)
 			}
@@ -271,12 +312,14 @@ func (m *DeleteAclsRequest) decode(d *codec.Decoder, b []byte, i int, version in
 			elem.Operation = int8(p[0])
 			elem.PermissionType = int8(p[1])
 			i += 2
+
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Filters", j)
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

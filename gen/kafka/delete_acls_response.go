@@ -26,7 +26,7 @@ import (
 //
 //	field           versions  wire type
 //	ThrottleTimeMs  1+        int32
-//	FilterResults   1+        []DeleteAclsFilterResult
+//	FilterResults   1+        []DeleteAclsResponseFilterResult
 type DeleteAclsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -35,7 +35,7 @@ type DeleteAclsResponse struct {
 	// Outcome of each filter, in the order of the request.
 	FilterResults []DeleteAclsResponseFilterResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DeleteAclsResponseFilterResult is an element of
@@ -47,7 +47,7 @@ type DeleteAclsResponse struct {
 //	field         versions  wire type
 //	ErrorCode     1+        int16
 //	ErrorMessage  1+        string, nullable
-//	MatchingAcls  1+        []DeleteAclsMatchingAcl
+//	MatchingAcls  1+        []DeleteAclsResponseMatchingAcl
 type DeleteAclsResponseFilterResult struct {
 	// Error code for this filter; 0 when it could be applied, even if it
 	// matched nothing.
@@ -62,7 +62,7 @@ type DeleteAclsResponseFilterResult struct {
 	// ACLs that met the filter, each with the outcome of its removal.
 	MatchingAcls []DeleteAclsResponseMatchingAcl
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DeleteAclsResponseMatchingAcl is an element of
@@ -128,7 +128,7 @@ type DeleteAclsResponseMatchingAcl struct {
 	// See kenum.ACLPermission for named values.
 	PermissionType int8
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDeleteAclsResponse returns a DeleteAclsResponse with all fields set to
@@ -171,7 +171,7 @@ func (m *DeleteAclsResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DeleteAclsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&deleteAclsResponseInfo, version, m == nil)
@@ -215,46 +215,57 @@ func (m *DeleteAclsResponseMatchingAcl) SetDefaults() {
 	}
 }
 
-// deleteAclsResponseSlabs batches the allocations of nested slices.
+// deleteAclsResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type deleteAclsResponseSlabs struct {
 	deleteAclsResponseMatchingAclList codec.Slab[DeleteAclsResponseMatchingAcl]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DeleteAclsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 		b = codec.AppendClassicLen(b, len(m.FilterResults))
 		for j := range m.FilterResults {
 			if b = m.FilterResults[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "FilterResults", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.FilterResults))
 	for j := range m.FilterResults {
 		if b = m.FilterResults[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "FilterResults", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DeleteAclsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteAclsResponseSlabs) int {
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.ArrayLen(b, i, form, 5, "FilterResults")
+
+	n, i := d.ArrayLen(b, i, form, 5, "FilterResults") // 5 is a lower bound on an element's size
 	if n > cap(m.FilterResults) || m.FilterResults == nil {
 		m.FilterResults = codec.MakeOuter[DeleteAclsResponseFilterResult](n, &slabs.deleteAclsResponseMatchingAclList)
 	} else if n > len(m.FilterResults) {
-		clear(m.FilterResults[len(m.FilterResults):n])
+		clear(m.FilterResults[len(m.FilterResults):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.FilterResults = m.FilterResults[:n]
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		for j := range m.FilterResults {
 			if i = m.FilterResults[j].decodeClassic(d, b, i, version, slabs, len(m.FilterResults)-j); i < 0 {
 				return d.InElement(i, "FilterResults", j)
@@ -267,12 +278,15 @@ func (m *DeleteAclsResponse) decode(d *codec.Decoder, b []byte, i int, version i
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 2.
 func (m *DeleteAclsResponseFilterResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+
 	b = codec.AppendClassicLen(b, len(m.MatchingAcls))
 	if e.Failed() {
 		return b
@@ -286,10 +300,12 @@ func (m *DeleteAclsResponseFilterResult) encodeClassic(e *codec.Encoder, b []byt
 		b = append(b, byte(elem.PatternType))
 		b = append(e.ClassicStringLen(b, len(elem.Principal), "Principal"), elem.Principal...)
 		b = append(e.ClassicStringLen(b, len(elem.Host), "Host"), elem.Host...)
+
 		b = codec.Extend(b, 2)
 		p := b[len(b)-2:]
 		p[0] = byte(elem.Operation)
 		p[1] = byte(elem.PermissionType)
+
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "MatchingAcls", j)
 		}
@@ -297,22 +313,26 @@ func (m *DeleteAclsResponseFilterResult) encodeClassic(e *codec.Encoder, b []byt
 			return e.InElement(b, "MatchingAcls", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *DeleteAclsResponseFilterResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteAclsResponseSlabs, groups int) int {
+// decodeClassic is for versions before 2.
+func (m *DeleteAclsResponseFilterResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteAclsResponseSlabs, remaining int) int {
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 	i += 2
+
 	i = d.ClassicNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "MatchingAcls")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "MatchingAcls") // 14 is a lower bound on an element's size
 	if n > cap(m.MatchingAcls) || m.MatchingAcls == nil {
-		m.MatchingAcls = slabs.deleteAclsResponseMatchingAclList.Make(n, groups, (len(b)-i)/14)
+		m.MatchingAcls = slabs.deleteAclsResponseMatchingAclList.Make(n, remaining, (len(b)-i)/14)
 	}
 	m.MatchingAcls = m.MatchingAcls[:n]
 	for j, list := 0, m.MatchingAcls; j < len(list); j++ {
@@ -322,20 +342,26 @@ func (m *DeleteAclsResponseFilterResult) decodeClassic(d *codec.Decoder, b []byt
 		}
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 		i += 2
+
 		i = d.ClassicNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
+
 		if i < 0 || len(b)-i < 1 {
 			return d.InElement(d.ShortRun(b, i, "ResourceType:1"), "MatchingAcls", j)
 		}
 		elem.ResourceType = int8(b[i])
 		i++
+
 		i = d.ClassicString(b, i, &elem.ResourceName, "ResourceName")
+
 		if i < 0 || len(b)-i < 1 {
 			return d.InElement(d.ShortRun(b, i, "PatternType:1"), "MatchingAcls", j)
 		}
 		elem.PatternType = int8(b[i])
 		i++
+
 		i = d.ClassicString(b, i, &elem.Principal, "Principal")
 		i = d.ClassicString(b, i, &elem.Host, "Host")
+
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "Operation:1 PermissionType:1"), "MatchingAcls", j)
 		}
@@ -343,15 +369,19 @@ func (m *DeleteAclsResponseFilterResult) decodeClassic(d *codec.Decoder, b []byt
 		elem.Operation = int8(p[0])
 		elem.PermissionType = int8(p[1])
 		i += 2
+
 		codec.DropTags(&elem.UnknownTags)
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 2 and later.
 func (m *DeleteAclsResponseFilterResult) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+
 	b = codec.AppendCompactLen(b, len(m.MatchingAcls))
 	if e.Failed() {
 		return b
@@ -365,28 +395,34 @@ func (m *DeleteAclsResponseFilterResult) encodeFlexible(e *codec.Encoder, b []by
 		b = append(b, byte(elem.PatternType))
 		b = append(e.CompactStringLen(b, len(elem.Principal), "Principal"), elem.Principal...)
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
+
 		b = codec.Extend(b, 2)
 		p := b[len(b)-2:]
 		p[0] = byte(elem.Operation)
 		p[1] = byte(elem.PermissionType)
+
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "MatchingAcls", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DeleteAclsResponseFilterResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteAclsResponseSlabs, groups int) int {
+// decodeFlexible is for version 2 and later.
+func (m *DeleteAclsResponseFilterResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteAclsResponseSlabs, remaining int) int {
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 	i += 2
+
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 11, "MatchingAcls")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 11, "MatchingAcls") // 11 is a lower bound on an element's size
 	if n > cap(m.MatchingAcls) || m.MatchingAcls == nil {
-		m.MatchingAcls = slabs.deleteAclsResponseMatchingAclList.Make(n, groups, (len(b)-i)/11)
+		m.MatchingAcls = slabs.deleteAclsResponseMatchingAclList.Make(n, remaining, (len(b)-i)/11)
 	}
 	m.MatchingAcls = m.MatchingAcls[:n]
 	for j, list := 0, m.MatchingAcls; j < len(list); j++ {
@@ -396,20 +432,26 @@ func (m *DeleteAclsResponseFilterResult) decodeFlexible(d *codec.Decoder, b []by
 		}
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 		i += 2
+
 		i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
+
 		if i < 0 || len(b)-i < 1 {
 			return d.InElement(d.ShortRun(b, i, "ResourceType:1"), "MatchingAcls", j)
 		}
 		elem.ResourceType = int8(b[i])
 		i++
+
 		i = d.CompactString(b, i, &elem.ResourceName, "ResourceName")
+
 		if i < 0 || len(b)-i < 1 {
 			return d.InElement(d.ShortRun(b, i, "PatternType:1"), "MatchingAcls", j)
 		}
 		elem.PatternType = int8(b[i])
 		i++
+
 		i = d.CompactString(b, i, &elem.Principal, "Principal")
 		i = d.CompactString(b, i, &elem.Host, "Host")
+
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "Operation:1 PermissionType:1"), "MatchingAcls", j)
 		}
@@ -417,11 +459,13 @@ func (m *DeleteAclsResponseFilterResult) decodeFlexible(d *codec.Decoder, b []by
 		elem.Operation = int8(p[0])
 		elem.PermissionType = int8(p[1])
 		i += 2
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "MatchingAcls", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -26,7 +26,7 @@ type DeleteGroupsRequest struct {
 	// Group IDs of the groups to delete.
 	GroupsNames []string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDeleteGroupsRequest returns a DeleteGroupsRequest with all fields set to
@@ -50,6 +50,10 @@ func (*DeleteGroupsRequest) Info() kwire.Info { return deleteGroupsRequestInfo }
 // SetDefaults sets all fields to their defaults.
 func (m *DeleteGroupsRequest) SetDefaults() { *m = DeleteGroupsRequest{} }
 
+// NewResponse returns the response to this request: a DeleteGroupsResponse
+// with all fields set to their defaults.
+func (*DeleteGroupsRequest) NewResponse() *DeleteGroupsResponse { return NewDeleteGroupsResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DeleteGroupsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 3 {
@@ -70,7 +74,7 @@ func (m *DeleteGroupsRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DeleteGroupsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 3 {
 		return codec.Unsupported(&deleteGroupsRequestInfo, version, m == nil)
@@ -82,18 +86,23 @@ func (m *DeleteGroupsRequest) DecodeWith(src []byte, version int16, flags kwire.
 	return d.End(src, i, &deleteGroupsRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DeleteGroupsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = e.Strings(b, codec.Classic, m.GroupsNames, "GroupsNames")
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = e.Strings(b, codec.Compact, m.GroupsNames, "GroupsNames")
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DeleteGroupsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
 	i = d.Strings(b, i, form, &m.GroupsNames, nil, 1, "GroupsNames")

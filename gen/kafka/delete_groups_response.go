@@ -25,7 +25,7 @@ import (
 //
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
-//	Results         0+        []DeletableGroupResult
+//	Results         0+        []DeleteGroupsResponseDeletableGroupResult
 type DeleteGroupsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -34,7 +34,7 @@ type DeleteGroupsResponse struct {
 	// Outcome for each group, one entry per requested group.
 	Results []DeleteGroupsResponseDeletableGroupResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DeleteGroupsResponseDeletableGroupResult is an element of
@@ -57,10 +57,10 @@ type DeleteGroupsResponseDeletableGroupResult struct {
 	// Explanation of the error in plain words, for logs and people; null when
 	// there is none.
 	//
-	// Versions 3+ (omitted in others), can be null, default null.
+	// Versions 3+ (silently omitted in others), can be null, default null.
 	ErrorMessage kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDeleteGroupsResponse returns a DeleteGroupsResponse with all fields set
@@ -83,6 +83,17 @@ func (*DeleteGroupsResponse) Info() kwire.Info { return deleteGroupsResponseInfo
 // SetDefaults sets all fields to their defaults.
 func (m *DeleteGroupsResponse) SetDefaults() { *m = DeleteGroupsResponse{} }
 
+// FindResult returns the first element of Results with the given key, or nil
+// if there is none. It uses linear search.
+func (m *DeleteGroupsResponse) FindResult(groupId string) *DeleteGroupsResponseDeletableGroupResult {
+	for i := range m.Results {
+		if e := &m.Results[i]; e.GroupId == groupId {
+			return e
+		}
+	}
+	return nil
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DeleteGroupsResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 3 {
@@ -103,7 +114,7 @@ func (m *DeleteGroupsResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DeleteGroupsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 3 {
 		return codec.Unsupported(&deleteGroupsResponseInfo, version, m == nil)
@@ -127,9 +138,11 @@ func (m *DeleteGroupsResponseDeletableGroupResult) SetDefaults() {
 	*m = DeleteGroupsResponseDeletableGroupResult{}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DeleteGroupsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 		b = codec.AppendClassicLen(b, len(m.Results))
 		for j, list := 0, m.Results; j < len(list); j++ {
 			elem := &list[j]
@@ -142,12 +155,16 @@ func (m *DeleteGroupsResponse) encode(e *codec.Encoder, b []byte, version int16)
 				return e.InElement(b, "Results", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.Results))
 	for j, list := 0, m.Results; j < len(list); j++ {
 		elem := &list[j]
@@ -161,26 +178,32 @@ func (m *DeleteGroupsResponse) encode(e *codec.Encoder, b []byte, version int16)
 			return e.InElement(b, "Results", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DeleteGroupsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.ArrayLen(b, i, form, 4, "Results")
+
+	n, i := d.ArrayLen(b, i, form, 4, "Results") // 4 is a lower bound on an element's size
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = make([]DeleteGroupsResponseDeletableGroupResult, n)
 	}
 	m.Results = m.Results[:n]
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		for j, list := 0, m.Results; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.GroupId, "GroupId")
+
 			if i < 0 || len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Results", j)
 			}
 			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 			i += 2
+
 			elem.ErrorMessage = kwire.NullString{}
 			codec.DropTags(&elem.UnknownTags)
 		}
@@ -188,22 +211,25 @@ func (m *DeleteGroupsResponse) decode(d *codec.Decoder, b []byte, i int, version
 		for j, list := 0, m.Results; j < len(list); j++ {
 			elem := &list[j]
 			i = d.CompactString(b, i, &elem.GroupId, "GroupId")
+
 			if i < 0 || len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Results", j)
 			}
 			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 			i += 2
+
 			if version >= 3 {
 				i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
 			} else {
 				elem.ErrorMessage = kwire.NullString{}
 			}
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Results", j)
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

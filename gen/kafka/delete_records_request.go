@@ -21,7 +21,7 @@ import (
 // Version 2 switches to flexible encoding (KIP-482).
 //
 //	field      versions  wire type
-//	Topics     0+        []DeleteRecordsTopic
+//	Topics     0+        []DeleteRecordsRequestTopic
 //	TimeoutMs  0+        int32
 type DeleteRecordsRequest struct {
 	// Topics in which to delete records, one entry per topic.
@@ -29,16 +29,19 @@ type DeleteRecordsRequest struct {
 
 	// Time in milliseconds that the broker may take for all replicas to catch
 	// up with the deletion before it answers with an error.
+	//
+	// With the default, 0, the request can time out although the leader made
+	// the change. Set a time such as 30000.
 	TimeoutMs int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DeleteRecordsRequestTopic is an element of DeleteRecordsRequest.Topics.
 //
 //	field       versions  wire type
 //	Name        0+        string
-//	Partitions  0+        []DeleteRecordsPartition
+//	Partitions  0+        []DeleteRecordsRequestPartition
 type DeleteRecordsRequestTopic struct {
 	// Name of the topic that this entry describes.
 	Name string
@@ -46,7 +49,7 @@ type DeleteRecordsRequestTopic struct {
 	// Partitions whose records are deleted, each with the first offset to keep.
 	Partitions []DeleteRecordsRequestPartition
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DeleteRecordsRequestPartition is an element of
@@ -61,9 +64,13 @@ type DeleteRecordsRequestPartition struct {
 
 	// First offset to keep: every record before it is deleted. -1 means the
 	// high watermark, which deletes all committed records.
+	//
+	// Check an offset from OffsetFetch first: it is -1 if the group has
+	// committed none, and passing that here deletes all records of the
+	// partition.
 	Offset int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDeleteRecordsRequest returns a DeleteRecordsRequest with all fields set
@@ -87,6 +94,10 @@ func (*DeleteRecordsRequest) Info() kwire.Info { return deleteRecordsRequestInfo
 // SetDefaults sets all fields to their defaults.
 func (m *DeleteRecordsRequest) SetDefaults() { *m = DeleteRecordsRequest{} }
 
+// NewResponse returns the response to this request: a DeleteRecordsResponse
+// with all fields set to their defaults.
+func (*DeleteRecordsRequest) NewResponse() *DeleteRecordsResponse { return NewDeleteRecordsResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DeleteRecordsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 2 {
@@ -107,7 +118,7 @@ func (m *DeleteRecordsRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DeleteRecordsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&deleteRecordsRequestInfo, version, m == nil)
@@ -136,46 +147,54 @@ func NewDeleteRecordsRequestPartition() *DeleteRecordsRequestPartition {
 // SetDefaults sets all fields to their defaults.
 func (m *DeleteRecordsRequestPartition) SetDefaults() { *m = DeleteRecordsRequestPartition{} }
 
-// deleteRecordsRequestSlabs batches the allocations of nested slices.
+// deleteRecordsRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type deleteRecordsRequestSlabs struct {
 	deleteRecordsRequestPartitionList codec.Slab[DeleteRecordsRequestPartition]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DeleteRecordsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
 		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DeleteRecordsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteRecordsRequestSlabs) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form, 3, "Topics")
+	n, i := d.ArrayLen(b, i, form, 3, "Topics") // 3 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[DeleteRecordsRequestTopic](n, &slabs.deleteRecordsRequestPartitionList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 				return d.InElement(i, "Topics", j)
@@ -188,12 +207,15 @@ func (m *DeleteRecordsRequest) decode(d *codec.Decoder, b []byte, i int, version
 			}
 		}
 	}
+
 	m.TimeoutMs, i = d.Int32(b, i, "TimeoutMs")
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 2.
 func (m *DeleteRecordsRequestTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendClassicLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -204,21 +226,25 @@ func (m *DeleteRecordsRequestTopic) encodeClassic(e *codec.Encoder, b []byte, ve
 		p := b[len(b)-12:]
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.Offset))
+
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *DeleteRecordsRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteRecordsRequestSlabs, groups int) int {
+// decodeClassic is for versions before 2.
+func (m *DeleteRecordsRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteRecordsRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 12, "Partitions")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 12, "Partitions") // 12 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.deleteRecordsRequestPartitionList.Make(n, groups, (len(b)-i)/12)
+		m.Partitions = slabs.deleteRecordsRequestPartitionList.Make(n, remaining, (len(b)-i)/12)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -230,14 +256,18 @@ func (m *DeleteRecordsRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i 
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 		elem.Offset = int64(binary.BigEndian.Uint64(p[4:]))
 		i += 12
+
 		codec.DropTags(&elem.UnknownTags)
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 2 and later.
 func (m *DeleteRecordsRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -248,20 +278,24 @@ func (m *DeleteRecordsRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, v
 		p := b[len(b)-12:]
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.Offset))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DeleteRecordsRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteRecordsRequestSlabs, groups int) int {
+// decodeFlexible is for version 2 and later.
+func (m *DeleteRecordsRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteRecordsRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "Partitions") // 13 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.deleteRecordsRequestPartitionList.Make(n, groups, (len(b)-i)/13)
+		m.Partitions = slabs.deleteRecordsRequestPartitionList.Make(n, remaining, (len(b)-i)/13)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -273,11 +307,13 @@ func (m *DeleteRecordsRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 		elem.Offset = int64(binary.BigEndian.Uint64(p[4:]))
 		i += 12
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -23,7 +23,7 @@ import (
 //
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
-//	Topics          0+        []DeleteRecordsTopicResult
+//	Topics          0+        []DeleteRecordsResponseTopicResult
 type DeleteRecordsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -32,7 +32,7 @@ type DeleteRecordsResponse struct {
 	// Outcome of the deletion, one entry per requested topic.
 	Topics []DeleteRecordsResponseTopicResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DeleteRecordsResponseTopicResult is an element of
@@ -40,7 +40,7 @@ type DeleteRecordsResponse struct {
 //
 //	field       versions  wire type
 //	Name        0+        string
-//	Partitions  0+        []DeleteRecordsPartitionResult
+//	Partitions  0+        []DeleteRecordsResponsePartitionResult
 type DeleteRecordsResponseTopicResult struct {
 	// Name of the topic that this entry describes.
 	//
@@ -50,7 +50,7 @@ type DeleteRecordsResponseTopicResult struct {
 	// Outcome for each partition of this topic.
 	Partitions []DeleteRecordsResponsePartitionResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DeleteRecordsResponsePartitionResult is an element of
@@ -73,7 +73,7 @@ type DeleteRecordsResponsePartitionResult struct {
 	// Error code for this partition only; 0 means success.
 	ErrorCode kerror.Code
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDeleteRecordsResponse returns a DeleteRecordsResponse with all fields set
@@ -96,6 +96,17 @@ func (*DeleteRecordsResponse) Info() kwire.Info { return deleteRecordsResponseIn
 // SetDefaults sets all fields to their defaults.
 func (m *DeleteRecordsResponse) SetDefaults() { *m = DeleteRecordsResponse{} }
 
+// FindTopic returns the first element of Topics with the given key, or nil if
+// there is none. It uses linear search.
+func (m *DeleteRecordsResponse) FindTopic(name string) *DeleteRecordsResponseTopicResult {
+	for i := range m.Topics {
+		if e := &m.Topics[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DeleteRecordsResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 2 {
@@ -116,7 +127,7 @@ func (m *DeleteRecordsResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DeleteRecordsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&deleteRecordsResponseInfo, version, m == nil)
@@ -138,6 +149,17 @@ func NewDeleteRecordsResponseTopicResult() *DeleteRecordsResponseTopicResult {
 // SetDefaults sets all fields to their defaults.
 func (m *DeleteRecordsResponseTopicResult) SetDefaults() { *m = DeleteRecordsResponseTopicResult{} }
 
+// FindPartition returns the first element of Partitions with the given key, or
+// nil if there is none. It uses linear search.
+func (m *DeleteRecordsResponseTopicResult) FindPartition(partitionIndex int32) *DeleteRecordsResponsePartitionResult {
+	for i := range m.Partitions {
+		if e := &m.Partitions[i]; e.PartitionIndex == partitionIndex {
+			return e
+		}
+	}
+	return nil
+}
+
 // NewDeleteRecordsResponsePartitionResult returns a
 // DeleteRecordsResponsePartitionResult with all fields set to their defaults.
 func NewDeleteRecordsResponsePartitionResult() *DeleteRecordsResponsePartitionResult {
@@ -149,47 +171,58 @@ func (m *DeleteRecordsResponsePartitionResult) SetDefaults() {
 	*m = DeleteRecordsResponsePartitionResult{}
 }
 
-// deleteRecordsResponseSlabs batches the allocations of nested slices.
+// deleteRecordsResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type deleteRecordsResponseSlabs struct {
 	deleteRecordsResponsePartitionResultList codec.Slab[DeleteRecordsResponsePartitionResult]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DeleteRecordsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
 		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DeleteRecordsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteRecordsResponseSlabs) int {
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.ArrayLen(b, i, form, 3, "Topics")
+
+	n, i := d.ArrayLen(b, i, form, 3, "Topics") // 3 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[DeleteRecordsResponseTopicResult](n, &slabs.deleteRecordsResponsePartitionResultList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 				return d.InElement(i, "Topics", j)
@@ -202,11 +235,14 @@ func (m *DeleteRecordsResponse) decode(d *codec.Decoder, b []byte, i int, versio
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 2.
 func (m *DeleteRecordsResponseTopicResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendClassicLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -218,21 +254,25 @@ func (m *DeleteRecordsResponseTopicResult) encodeClassic(e *codec.Encoder, b []b
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.LowWatermark))
 		binary.BigEndian.PutUint16(p[12:], uint16(elem.ErrorCode))
+
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *DeleteRecordsResponseTopicResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteRecordsResponseSlabs, groups int) int {
+// decodeClassic is for versions before 2.
+func (m *DeleteRecordsResponseTopicResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteRecordsResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Partitions")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Partitions") // 14 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.deleteRecordsResponsePartitionResultList.Make(n, groups, (len(b)-i)/14)
+		m.Partitions = slabs.deleteRecordsResponsePartitionResultList.Make(n, remaining, (len(b)-i)/14)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -245,14 +285,18 @@ func (m *DeleteRecordsResponseTopicResult) decodeClassic(d *codec.Decoder, b []b
 		elem.LowWatermark = int64(binary.BigEndian.Uint64(p[4:]))
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[12:]))
 		i += 14
+
 		codec.DropTags(&elem.UnknownTags)
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 2 and later.
 func (m *DeleteRecordsResponseTopicResult) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -264,20 +308,24 @@ func (m *DeleteRecordsResponseTopicResult) encodeFlexible(e *codec.Encoder, b []
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.LowWatermark))
 		binary.BigEndian.PutUint16(p[12:], uint16(elem.ErrorCode))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DeleteRecordsResponseTopicResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteRecordsResponseSlabs, groups int) int {
+// decodeFlexible is for version 2 and later.
+func (m *DeleteRecordsResponseTopicResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteRecordsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 15, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 15, "Partitions") // 15 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.deleteRecordsResponsePartitionResultList.Make(n, groups, (len(b)-i)/15)
+		m.Partitions = slabs.deleteRecordsResponsePartitionResultList.Make(n, remaining, (len(b)-i)/15)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -290,11 +338,13 @@ func (m *DeleteRecordsResponseTopicResult) decodeFlexible(d *codec.Decoder, b []
 		elem.LowWatermark = int64(binary.BigEndian.Uint64(p[4:]))
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[12:]))
 		i += 14
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

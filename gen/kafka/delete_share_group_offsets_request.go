@@ -23,7 +23,7 @@ type DeleteShareGroupOffsetsRequest struct {
 	// Topics whose offsets are deleted, always for all partitions.
 	Topics []DeleteShareGroupOffsetsRequestTopic
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DeleteShareGroupOffsetsRequestTopic is an element of
@@ -35,7 +35,7 @@ type DeleteShareGroupOffsetsRequestTopic struct {
 	// Name of a topic whose offsets are deleted for the group.
 	TopicName string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDeleteShareGroupOffsetsRequest returns a DeleteShareGroupOffsetsRequest
@@ -61,6 +61,12 @@ func (*DeleteShareGroupOffsetsRequest) Info() kwire.Info { return deleteShareGro
 // SetDefaults sets all fields to their defaults.
 func (m *DeleteShareGroupOffsetsRequest) SetDefaults() { *m = DeleteShareGroupOffsetsRequest{} }
 
+// NewResponse returns the response to this request: a
+// DeleteShareGroupOffsetsResponse with all fields set to their defaults.
+func (*DeleteShareGroupOffsetsRequest) NewResponse() *DeleteShareGroupOffsetsResponse {
+	return NewDeleteShareGroupOffsetsResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DeleteShareGroupOffsetsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -81,7 +87,7 @@ func (m *DeleteShareGroupOffsetsRequest) Decode(src []byte, version int16) error
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DeleteShareGroupOffsetsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&deleteShareGroupOffsetsRequestInfo, version, m == nil)
@@ -104,8 +110,10 @@ func (m *DeleteShareGroupOffsetsRequestTopic) SetDefaults() {
 	*m = DeleteShareGroupOffsetsRequestTopic{}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DeleteShareGroupOffsetsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -118,12 +126,16 @@ func (m *DeleteShareGroupOffsetsRequest) encode(e *codec.Encoder, b []byte, vers
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DeleteShareGroupOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 2, "Topics") // 2 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]DeleteShareGroupOffsetsRequestTopic, n)
@@ -133,10 +145,11 @@ func (m *DeleteShareGroupOffsetsRequest) decode(d *codec.Decoder, b []byte, i in
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.TopicName, "TopicName")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

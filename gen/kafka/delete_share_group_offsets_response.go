@@ -44,7 +44,7 @@ type DeleteShareGroupOffsetsResponse struct {
 	// Outcome for each topic; empty when the request failed as a whole.
 	Responses []DeleteShareGroupOffsetsResponseTopic
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DeleteShareGroupOffsetsResponseTopic is an element of
@@ -71,7 +71,7 @@ type DeleteShareGroupOffsetsResponseTopic struct {
 	// Can be null, default null.
 	ErrorMessage kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDeleteShareGroupOffsetsResponse returns a DeleteShareGroupOffsetsResponse
@@ -116,7 +116,7 @@ func (m *DeleteShareGroupOffsetsResponse) Decode(src []byte, version int16) erro
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DeleteShareGroupOffsetsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&deleteShareGroupOffsetsResponseInfo, version, m == nil)
@@ -139,12 +139,15 @@ func (m *DeleteShareGroupOffsetsResponseTopic) SetDefaults() {
 	*m = DeleteShareGroupOffsetsResponseTopic{}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DeleteShareGroupOffsetsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
+
 	b = codec.AppendCompactLen(b, len(m.Responses))
 	if e.Failed() {
 		return b
@@ -152,24 +155,30 @@ func (m *DeleteShareGroupOffsetsResponse) encode(e *codec.Encoder, b []byte, ver
 	for j, list := 0, m.Responses; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.TopicName), "TopicName"), elem.TopicName...)
+
 		b = codec.Extend(b, 18)
 		p := b[len(b)-18:]
 		copy(p, elem.TopicId[:])
 		binary.BigEndian.PutUint16(p[16:], uint16(elem.ErrorCode))
+
 		b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Responses", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DeleteShareGroupOffsetsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "Responses")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "Responses") // 21 is a lower bound on an element's size
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = make([]DeleteShareGroupOffsetsResponseTopic, n)
 	}
@@ -177,6 +186,7 @@ func (m *DeleteShareGroupOffsetsResponse) decode(d *codec.Decoder, b []byte, i i
 	for j, list := 0, m.Responses; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.TopicName, "TopicName")
+
 		if i < 0 || len(b)-i < 18 {
 			return d.InElement(d.ShortRun(b, i, "TopicId:16 ErrorCode:2"), "Responses", j)
 		}
@@ -184,12 +194,14 @@ func (m *DeleteShareGroupOffsetsResponse) decode(d *codec.Decoder, b []byte, i i
 		elem.TopicId = kwire.UUID(p)
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[16:]))
 		i += 18
+
 		i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Responses", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -17,7 +17,7 @@ import (
 //
 //	field    versions  wire type
 //	GroupId  0+        string
-//	Topics   0+        []DeleteStateData
+//	Topics   0+        []DeleteShareGroupStateRequestDeleteStateData
 type DeleteShareGroupStateRequest struct {
 	// Group ID of the share group (KIP-932).
 	GroupId string
@@ -25,7 +25,7 @@ type DeleteShareGroupStateRequest struct {
 	// Partitions whose state is deleted, grouped by topic.
 	Topics []DeleteShareGroupStateRequestDeleteStateData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DeleteShareGroupStateRequestDeleteStateData is an element of
@@ -33,7 +33,7 @@ type DeleteShareGroupStateRequest struct {
 //
 //	field       versions  wire type
 //	TopicId     0+        uuid
-//	Partitions  0+        []PartitionData
+//	Partitions  0+        []DeleteShareGroupStateRequestPartitionData
 type DeleteShareGroupStateRequestDeleteStateData struct {
 	// UUID of the topic that this entry describes.
 	TopicId kwire.UUID
@@ -41,7 +41,7 @@ type DeleteShareGroupStateRequestDeleteStateData struct {
 	// Partitions of this topic whose state is deleted.
 	Partitions []DeleteShareGroupStateRequestPartitionData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DeleteShareGroupStateRequestPartitionData is an element of
@@ -53,7 +53,7 @@ type DeleteShareGroupStateRequestPartitionData struct {
 	// Partition number within the topic, counted from 0.
 	Partition int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDeleteShareGroupStateRequest returns a DeleteShareGroupStateRequest with
@@ -79,6 +79,12 @@ func (*DeleteShareGroupStateRequest) Info() kwire.Info { return deleteShareGroup
 // SetDefaults sets all fields to their defaults.
 func (m *DeleteShareGroupStateRequest) SetDefaults() { *m = DeleteShareGroupStateRequest{} }
 
+// NewResponse returns the response to this request: a
+// DeleteShareGroupStateResponse with all fields set to their defaults.
+func (*DeleteShareGroupStateRequest) NewResponse() *DeleteShareGroupStateResponse {
+	return NewDeleteShareGroupStateResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DeleteShareGroupStateRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -99,7 +105,7 @@ func (m *DeleteShareGroupStateRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DeleteShareGroupStateRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&deleteShareGroupStateRequestInfo, version, m == nil)
@@ -137,12 +143,15 @@ func (m *DeleteShareGroupStateRequestPartitionData) SetDefaults() {
 }
 
 // deleteShareGroupStateRequestSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type deleteShareGroupStateRequestSlabs struct {
 	deleteShareGroupStateRequestPartitionDataList codec.Slab[DeleteShareGroupStateRequestPartitionData]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DeleteShareGroupStateRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -152,16 +161,20 @@ func (m *DeleteShareGroupStateRequest) encode(e *codec.Encoder, b []byte, versio
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DeleteShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteShareGroupStateRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[DeleteShareGroupStateRequestDeleteStateData](n, &slabs.deleteShareGroupStateRequestPartitionDataList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -169,33 +182,37 @@ func (m *DeleteShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int,
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *DeleteShareGroupStateRequestDeleteStateData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = binary.BigEndian.AppendUint32(b, uint32(elem.Partition))
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DeleteShareGroupStateRequestDeleteStateData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteShareGroupStateRequestSlabs, groups int) int {
+func (m *DeleteShareGroupStateRequestDeleteStateData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteShareGroupStateRequestSlabs, remaining int) int {
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Partitions") // 5 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.deleteShareGroupStateRequestPartitionDataList.Make(n, groups, (len(b)-i)/5)
+		m.Partitions = slabs.deleteShareGroupStateRequestPartitionDataList.Make(n, remaining, (len(b)-i)/5)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -205,11 +222,13 @@ func (m *DeleteShareGroupStateRequestDeleteStateData) decode(d *codec.Decoder, b
 		}
 		elem.Partition = int32(binary.BigEndian.Uint32(b[i:]))
 		i += 4
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

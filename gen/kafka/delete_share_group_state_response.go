@@ -21,12 +21,12 @@ import (
 // UNKNOWN_TOPIC_OR_PARTITION, FENCED_STATE_EPOCH and INVALID_REQUEST.
 //
 //	field    versions  wire type
-//	Results  0+        []DeleteStateResult
+//	Results  0+        []DeleteShareGroupStateResponseDeleteStateResult
 type DeleteShareGroupStateResponse struct {
 	// Outcome of the deletion, grouped by topic.
 	Results []DeleteShareGroupStateResponseDeleteStateResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DeleteShareGroupStateResponseDeleteStateResult is an element of
@@ -34,7 +34,7 @@ type DeleteShareGroupStateResponse struct {
 //
 //	field       versions  wire type
 //	TopicId     0+        uuid
-//	Partitions  0+        []PartitionResult
+//	Partitions  0+        []DeleteShareGroupStateResponsePartitionResult
 type DeleteShareGroupStateResponseDeleteStateResult struct {
 	// UUID of the topic that this entry describes.
 	TopicId kwire.UUID
@@ -42,7 +42,7 @@ type DeleteShareGroupStateResponseDeleteStateResult struct {
 	// Outcome for each partition of this topic.
 	Partitions []DeleteShareGroupStateResponsePartitionResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DeleteShareGroupStateResponsePartitionResult is an element of
@@ -65,7 +65,7 @@ type DeleteShareGroupStateResponsePartitionResult struct {
 	// Can be null, default null.
 	ErrorMessage kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDeleteShareGroupStateResponse returns a DeleteShareGroupStateResponse
@@ -110,7 +110,7 @@ func (m *DeleteShareGroupStateResponse) Decode(src []byte, version int16) error 
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DeleteShareGroupStateResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&deleteShareGroupStateResponseInfo, version, m == nil)
@@ -148,10 +148,12 @@ func (m *DeleteShareGroupStateResponsePartitionResult) SetDefaults() {
 }
 
 // deleteShareGroupStateResponseSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type deleteShareGroupStateResponseSlabs struct {
 	deleteShareGroupStateResponsePartitionResultList codec.Slab[DeleteShareGroupStateResponsePartitionResult]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DeleteShareGroupStateResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Results))
 	for j := range m.Results {
@@ -159,15 +161,18 @@ func (m *DeleteShareGroupStateResponse) encode(e *codec.Encoder, b []byte, versi
 			return e.InElement(b, "Results", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DeleteShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteShareGroupStateResponseSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results") // 18 is a lower bound on an element's size
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = codec.MakeOuter[DeleteShareGroupStateResponseDeleteStateResult](n, &slabs.deleteShareGroupStateResponsePartitionResultList)
 	} else if n > len(m.Results) {
-		clear(m.Results[len(m.Results):n])
+		clear(m.Results[len(m.Results):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Results = m.Results[:n]
 	for j := range m.Results {
@@ -175,11 +180,13 @@ func (m *DeleteShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int
 			return d.InElement(i, "Results", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *DeleteShareGroupStateResponseDeleteStateResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
@@ -187,24 +194,27 @@ func (m *DeleteShareGroupStateResponseDeleteStateResult) encode(e *codec.Encoder
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+
 		b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DeleteShareGroupStateResponseDeleteStateResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteShareGroupStateResponseSlabs, groups int) int {
+func (m *DeleteShareGroupStateResponseDeleteStateResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteShareGroupStateResponseSlabs, remaining int) int {
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions") // 8 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.deleteShareGroupStateResponsePartitionResultList.Make(n, groups, (len(b)-i)/8)
+		m.Partitions = slabs.deleteShareGroupStateResponsePartitionResultList.Make(n, remaining, (len(b)-i)/8)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -216,12 +226,14 @@ func (m *DeleteShareGroupStateResponseDeleteStateResult) decode(d *codec.Decoder
 		elem.Partition = int32(binary.BigEndian.Uint32(p))
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 		i += 6
+
 		i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -27,25 +27,31 @@ import (
 // identified by ID (KIP-516).
 //
 //	field       versions  wire type
-//	Topics      6+        []DeleteTopicState
+//	Topics      6+        []DeleteTopicsRequestDeleteTopicState
 //	TopicNames  1-5       []string
 //	TimeoutMs   1+        int32
 type DeleteTopicsRequest struct {
 	// Topics to delete, each by its name or by its ID.
+	//
+	// From version 6 on, the broker sees only this list, so the default
+	// silently deletes nothing. List the topics here.
 	//
 	// Versions 6+.
 	Topics []DeleteTopicsRequestDeleteTopicState
 
 	// Names of the topics to delete; version 6 replaces it with Topics.
 	//
-	// Versions 1-5 (omitted in others).
+	// Versions 1-5 (silently omitted in others).
 	TopicNames []string
 
 	// Time in milliseconds after which the server stops waiting for the
 	// deletion and reports REQUEST_TIMED_OUT.
+	//
+	// With the default, 0, a KRaft controller gives up before it changes
+	// anything. Set a time such as 30000.
 	TimeoutMs int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DeleteTopicsRequestDeleteTopicState is an element of
@@ -65,7 +71,7 @@ type DeleteTopicsRequestDeleteTopicState struct {
 	// Versions 6+.
 	TopicId kwire.UUID
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDeleteTopicsRequest returns a DeleteTopicsRequest with all fields set to
@@ -89,6 +95,10 @@ func (*DeleteTopicsRequest) Info() kwire.Info { return deleteTopicsRequestInfo }
 // SetDefaults sets all fields to their defaults.
 func (m *DeleteTopicsRequest) SetDefaults() { *m = DeleteTopicsRequest{} }
 
+// NewResponse returns the response to this request: a DeleteTopicsResponse
+// with all fields set to their defaults.
+func (*DeleteTopicsRequest) NewResponse() *DeleteTopicsResponse { return NewDeleteTopicsResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DeleteTopicsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 1 || version > 6 {
@@ -109,7 +119,7 @@ func (m *DeleteTopicsRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DeleteTopicsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 6 {
 		return codec.Unsupported(&deleteTopicsRequestInfo, version, m == nil)
@@ -132,8 +142,9 @@ func (m *DeleteTopicsRequestDeleteTopicState) SetDefaults() {
 	*m = DeleteTopicsRequestDeleteTopicState{}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DeleteTopicsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 3 {
+	if version <= 3 { // not flexible
 		if len(m.Topics) != 0 {
 			return e.NotInVersion("Topics")
 		}
@@ -144,6 +155,8 @@ func (m *DeleteTopicsRequest) encode(e *codec.Encoder, b []byte, version int16) 
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	if version >= 6 {
 		b = codec.AppendCompactLen(b, len(m.Topics))
 		for j, list := 0, m.Topics; j < len(list); j++ {
@@ -161,15 +174,18 @@ func (m *DeleteTopicsRequest) encode(e *codec.Encoder, b []byte, version int16) 
 		}
 		b = e.Strings(b, codec.Compact, m.TopicNames, "TopicNames")
 	}
+
 	b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DeleteTopicsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 4)
 	var n int
 	if version >= 6 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
 		d.ExpectTopics(n)
 		if n > cap(m.Topics) || m.Topics == nil {
 			m.Topics = make([]DeleteTopicsRequestDeleteTopicState, n)
@@ -178,22 +194,26 @@ func (m *DeleteTopicsRequest) decode(d *codec.Decoder, b []byte, i int, version 
 		for j, list := 0, m.Topics; j < len(list); j++ {
 			elem := &list[j]
 			i = d.CompactNullString(b, i, &elem.Name, "Name")
+
 			if i < 0 || len(b)-i < 16 {
 				return d.InElement(d.ShortRun(b, i, "TopicId:16"), "Topics", j)
 			}
 			elem.TopicId = kwire.UUID(b[i:])
 			i += 16
+
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Topics", j)
 			}
 		}
+
 		m.TopicNames = nil
 	} else {
 		m.Topics = nil
 		i = d.Strings(b, i, form, &m.TopicNames, nil, 1, "TopicNames")
 	}
+
 	m.TimeoutMs, i = d.Int32(b, i, "TimeoutMs")
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

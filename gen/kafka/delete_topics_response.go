@@ -36,7 +36,7 @@ import (
 //
 //	field           versions  wire type
 //	ThrottleTimeMs  1+        int32
-//	Responses       1+        []DeletableTopicResult
+//	Responses       1+        []DeleteTopicsResponseDeletableTopicResult
 type DeleteTopicsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -45,7 +45,7 @@ type DeleteTopicsResponse struct {
 	// Outcome for each topic that was to be deleted.
 	Responses []DeleteTopicsResponseDeletableTopicResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DeleteTopicsResponseDeletableTopicResult is an element of
@@ -69,7 +69,7 @@ type DeleteTopicsResponseDeletableTopicResult struct {
 	// UUID of the topic (KIP-516); can be zero with an error, when the topic
 	// was given by its name.
 	//
-	// Versions 6+ (omitted in others).
+	// Versions 6+ (silently omitted in others).
 	TopicId kwire.UUID
 
 	// Error code for this topic; 0 means success.
@@ -78,10 +78,10 @@ type DeleteTopicsResponseDeletableTopicResult struct {
 	// Explanation of the error in plain words, for logs and people; null when
 	// there is none.
 	//
-	// Versions 5+ (omitted in others), can be null, default null.
+	// Versions 5+ (silently omitted in others), can be null, default null.
 	ErrorMessage kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDeleteTopicsResponse returns a DeleteTopicsResponse with all fields set
@@ -104,6 +104,17 @@ func (*DeleteTopicsResponse) Info() kwire.Info { return deleteTopicsResponseInfo
 // SetDefaults sets all fields to their defaults.
 func (m *DeleteTopicsResponse) SetDefaults() { *m = DeleteTopicsResponse{} }
 
+// FindResponse returns the first element of Responses with the given key, or
+// nil if there is none. It uses linear search.
+func (m *DeleteTopicsResponse) FindResponse(name string) *DeleteTopicsResponseDeletableTopicResult {
+	for i := range m.Responses {
+		if e := &m.Responses[i]; e.Name.Valid && e.Name.Value == name {
+			return e
+		}
+	}
+	return nil
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DeleteTopicsResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 1 || version > 6 {
@@ -124,7 +135,7 @@ func (m *DeleteTopicsResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DeleteTopicsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 6 {
 		return codec.Unsupported(&deleteTopicsResponseInfo, version, m == nil)
@@ -152,9 +163,11 @@ func (m *DeleteTopicsResponseDeletableTopicResult) SetDefaults() {
 	}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DeleteTopicsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 3 {
+	if version <= 3 { // not flexible
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 		b = codec.AppendClassicLen(b, len(m.Responses))
 		for j, list := 0, m.Responses; j < len(list); j++ {
 			elem := &list[j]
@@ -170,12 +183,16 @@ func (m *DeleteTopicsResponse) encode(e *codec.Encoder, b []byte, version int16)
 				return e.InElement(b, "Responses", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.Responses))
 	for j, list := 0, m.Responses; j < len(list); j++ {
 		elem := &list[j]
@@ -197,28 +214,34 @@ func (m *DeleteTopicsResponse) encode(e *codec.Encoder, b []byte, version int16)
 			return e.InElement(b, "Responses", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DeleteTopicsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 4)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.ArrayLen(b, i, form, 4, "Responses")
+
+	n, i := d.ArrayLen(b, i, form, 4, "Responses") // 4 is a lower bound on an element's size
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = make([]DeleteTopicsResponseDeletableTopicResult, n)
 	}
 	m.Responses = m.Responses[:n]
-	if version <= 3 {
+	if version <= 3 { // not flexible
 		for j, list := 0, m.Responses; j < len(list); j++ {
 			elem := &list[j]
 			elem.Name.Valid = true
 			i = d.ClassicString(b, i, &elem.Name.Value, "Name")
 			elem.TopicId = kwire.UUID{}
+
 			if i < 0 || len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Responses", j)
 			}
 			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 			i += 2
+
 			elem.ErrorMessage = kwire.NullString{}
 			codec.DropTags(&elem.UnknownTags)
 		}
@@ -231,28 +254,32 @@ func (m *DeleteTopicsResponse) decode(d *codec.Decoder, b []byte, i int, version
 				elem.TopicId = kwire.UUID{}
 			} else {
 				i = d.CompactNullString(b, i, &elem.Name, "Name")
+
 				if i < 0 || len(b)-i < 16 {
 					return d.InElement(d.ShortRun(b, i, "TopicId:16"), "Responses", j)
 				}
 				elem.TopicId = kwire.UUID(b[i:])
 				i += 16
 			}
+
 			if i < 0 || len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Responses", j)
 			}
 			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 			i += 2
+
 			if version >= 5 {
 				i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
 			} else {
 				elem.ErrorMessage = kwire.NullString{}
 			}
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Responses", j)
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

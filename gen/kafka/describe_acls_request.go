@@ -37,11 +37,16 @@ type DescribeAclsRequest struct {
 	// 4 cluster, 5 transactional ID, 6 delegation token, 7 user (version 3+,
 	// KIP-373).
 	//
+	// With the default, 0, the broker closes the connection. Set another value.
+	//
 	// See kenum.ResourceType for named values.
 	ResourceTypeFilter int8
 
 	// Resource name that the ACLs must have, compared according to
 	// PatternTypeFilter; null matches all names.
+	//
+	// The default, "", silently matches no ACL. Set it to a value, or to null
+	// (the zero value).
 	//
 	// Can be null, default "".
 	ResourceNameFilter kwire.NullString
@@ -50,16 +55,24 @@ type DescribeAclsRequest struct {
 	// them. 2 (match) finds every ACL that applies to the named resource, be it
 	// literal, prefixed or * (KIP-290).
 	//
+	// The default silently skips prefixed ACLs. Set it to 1 to include them.
+	//
 	// Default 3, see kenum.PatternType for named values.
 	PatternTypeFilter int8
 
 	// Principal that the ACLs must be about, such as User:alice; null matches
 	// every principal.
 	//
+	// The default, "", silently matches no ACL. Set it to a value, or to null
+	// (the zero value).
+	//
 	// Can be null, default "".
 	PrincipalFilter kwire.NullString
 
 	// Client address that the ACLs must be about; null matches every address.
+	//
+	// The default, "", silently matches no ACL. Set it to a value, or to null
+	// (the zero value).
 	//
 	// Can be null, default "".
 	HostFilter kwire.NullString
@@ -69,22 +82,26 @@ type DescribeAclsRequest struct {
 	// configs, 11 alter configs, 12 idempotent write, 13 create tokens, 14
 	// describe tokens, 15 two-phase commit.
 	//
+	// With the default, 0, the broker closes the connection. Set another value.
+	//
 	// See kenum.ACLOperation for named values.
 	Operation int8
 
 	// Effect that the ACLs must have: 1 either one, 2 deny, 3 allow.
 	//
+	// With the default, 0, the broker closes the connection. Set another value.
+	//
 	// See kenum.ACLPermission for named values.
 	PermissionType int8
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeAclsRequest returns a DescribeAclsRequest with all fields set to
 // their defaults.
 //
 // The caller must still set ResourceTypeFilter, Operation and PermissionType:
-// the broker rejects the default 0, which means UNKNOWN.
+// the default 0 means UNKNOWN, and the broker closes the connection.
 //
 // The caller must still set ResourceNameFilter, PrincipalFilter and
 // HostFilter: the default "" is not a wildcard, so the filter silently misses
@@ -119,6 +136,10 @@ func (m *DescribeAclsRequest) SetDefaults() {
 	}
 }
 
+// NewResponse returns the response to this request: a DescribeAclsResponse
+// with all fields set to their defaults.
+func (*DescribeAclsRequest) NewResponse() *DescribeAclsResponse { return NewDescribeAclsResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeAclsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 1 || version > 3 {
@@ -139,7 +160,7 @@ func (m *DescribeAclsRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeAclsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&describeAclsRequestInfo, version, m == nil)
@@ -151,34 +172,43 @@ func (m *DescribeAclsRequest) DecodeWith(src []byte, version int16, flags kwire.
 	return d.End(src, i, &describeAclsRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = append(b, byte(m.ResourceTypeFilter))
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ResourceNameFilter), "ResourceNameFilter"), m.ResourceNameFilter)
 		b = append(b, byte(m.PatternTypeFilter))
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.PrincipalFilter), "PrincipalFilter"), m.PrincipalFilter)
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.HostFilter), "HostFilter"), m.HostFilter)
+
 		b = codec.Extend(b, 2)
 		p := b[len(b)-2:]
 		p[0] = byte(m.Operation)
 		p[1] = byte(m.PermissionType)
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = append(b, byte(m.ResourceTypeFilter))
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ResourceNameFilter), "ResourceNameFilter"), m.ResourceNameFilter)
 	b = append(b, byte(m.PatternTypeFilter))
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.PrincipalFilter), "PrincipalFilter"), m.PrincipalFilter)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.HostFilter), "HostFilter"), m.HostFilter)
+
 	b = codec.Extend(b, 2)
 	p := b[len(b)-2:]
 	p[0] = byte(m.Operation)
 	p[1] = byte(m.PermissionType)
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeAclsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
 	m.ResourceTypeFilter, i = d.Int8(b, i, "ResourceTypeFilter")

@@ -32,7 +32,7 @@ import (
 //	ThrottleTimeMs  1+        int32
 //	ErrorCode       1+        int16
 //	ErrorMessage    1+        string, nullable
-//	Resources       1+        []DescribeAclsResource
+//	Resources       1+        []DescribeAclsResponseResource
 type DescribeAclsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -52,7 +52,7 @@ type DescribeAclsResponse struct {
 	// none.
 	Resources []DescribeAclsResponseResource
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeAclsResponseResource is an element of
@@ -65,7 +65,7 @@ type DescribeAclsResponse struct {
 //	ResourceType  1+        int8
 //	ResourceName  1+        string
 //	PatternType   1+        int8
-//	Acls          1+        []AclDescription
+//	Acls          1+        []DescribeAclsResponseAclDescription
 type DescribeAclsResponseResource struct {
 	// Kind of resource: 2 topic, 3 group, 4 cluster, 5 transactional ID, 6
 	// delegation token, 7 user (version 3+, KIP-373); 0 is unknown.
@@ -86,7 +86,7 @@ type DescribeAclsResponseResource struct {
 	// Matching ACLs on this resource pattern.
 	Acls []DescribeAclsResponseAclDescription
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeAclsResponseAclDescription is an element of
@@ -118,7 +118,7 @@ type DescribeAclsResponseAclDescription struct {
 	// See kenum.ACLPermission for named values.
 	PermissionType int8
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeAclsResponse returns a DescribeAclsResponse with all fields set
@@ -169,7 +169,7 @@ func (m *DescribeAclsResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeAclsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&describeAclsResponseInfo, version, m == nil)
@@ -206,18 +206,22 @@ func NewDescribeAclsResponseAclDescription() *DescribeAclsResponseAclDescription
 // SetDefaults sets all fields to their defaults.
 func (m *DescribeAclsResponseAclDescription) SetDefaults() { *m = DescribeAclsResponseAclDescription{} }
 
-// describeAclsResponseSlabs batches the allocations of nested slices.
+// describeAclsResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type describeAclsResponseSlabs struct {
 	describeAclsResponseAclDescriptionList codec.Slab[DescribeAclsResponseAclDescription]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeAclsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = codec.Extend(b, 6)
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 		binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+
 		b = codec.AppendClassicLen(b, len(m.Resources))
 		if e.Failed() {
 			return b
@@ -227,16 +231,21 @@ func (m *DescribeAclsResponse) encode(e *codec.Encoder, b []byte, version int16)
 				return e.InElement(b, "Resources", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+
 	b = codec.AppendCompactLen(b, len(m.Resources))
 	if e.Failed() {
 		return b
@@ -246,22 +255,26 @@ func (m *DescribeAclsResponse) encode(e *codec.Encoder, b []byte, version int16)
 			return e.InElement(b, "Resources", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeAclsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeAclsResponseSlabs) int {
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.NullString(b, i, form, &m.ErrorMessage, "ErrorMessage")
-	n, i := d.ArrayLen(b, i, form, 5, "Resources")
+
+	n, i := d.ArrayLen(b, i, form, 5, "Resources") // 5 is a lower bound on an element's size
 	if n > cap(m.Resources) || m.Resources == nil {
 		m.Resources = codec.MakeOuter[DescribeAclsResponseResource](n, &slabs.describeAclsResponseAclDescriptionList)
 	} else if n > len(m.Resources) {
-		clear(m.Resources[len(m.Resources):n])
+		clear(m.Resources[len(m.Resources):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Resources = m.Resources[:n]
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		for j := range m.Resources {
 			if i = m.Resources[j].decodeClassic(d, b, i, version, slabs, len(m.Resources)-j); i < 0 {
 				return d.InElement(i, "Resources", j)
@@ -274,13 +287,16 @@ func (m *DescribeAclsResponse) decode(d *codec.Decoder, b []byte, i int, version
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 2.
 func (m *DescribeAclsResponseResource) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, byte(m.ResourceType))
 	b = append(e.ClassicStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
 	b = append(b, byte(m.PatternType))
+
 	b = codec.AppendClassicLen(b, len(m.Acls))
 	if e.Failed() {
 		return b
@@ -289,10 +305,12 @@ func (m *DescribeAclsResponseResource) encodeClassic(e *codec.Encoder, b []byte,
 		elem := &list[j]
 		b = append(e.ClassicStringLen(b, len(elem.Principal), "Principal"), elem.Principal...)
 		b = append(e.ClassicStringLen(b, len(elem.Host), "Host"), elem.Host...)
+
 		b = codec.Extend(b, 2)
 		p := b[len(b)-2:]
 		p[0] = byte(elem.Operation)
 		p[1] = byte(elem.PermissionType)
+
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Acls", j)
 		}
@@ -300,33 +318,39 @@ func (m *DescribeAclsResponseResource) encodeClassic(e *codec.Encoder, b []byte,
 			return e.InElement(b, "Acls", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *DescribeAclsResponseResource) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeAclsResponseSlabs, groups int) int {
+// decodeClassic is for versions before 2.
+func (m *DescribeAclsResponseResource) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeAclsResponseSlabs, remaining int) int {
 	if len(b)-i < 1 {
 		return d.ShortRun(b, i, "ResourceType:1")
 	}
 	m.ResourceType = int8(b[i])
 	i++
+
 	i = d.ClassicString(b, i, &m.ResourceName, "ResourceName")
+
 	if i < 0 || len(b)-i < 1 {
 		return d.ShortRun(b, i, "PatternType:1")
 	}
 	m.PatternType = int8(b[i])
 	i++
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Acls")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Acls") // 6 is a lower bound on an element's size
 	if n > cap(m.Acls) || m.Acls == nil {
-		m.Acls = slabs.describeAclsResponseAclDescriptionList.Make(n, groups, (len(b)-i)/6)
+		m.Acls = slabs.describeAclsResponseAclDescriptionList.Make(n, remaining, (len(b)-i)/6)
 	}
 	m.Acls = m.Acls[:n]
 	for j, list := 0, m.Acls; j < len(list); j++ {
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.Principal, "Principal")
 		i = d.ClassicString(b, i, &elem.Host, "Host")
+
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "Operation:1 PermissionType:1"), "Acls", j)
 		}
@@ -334,16 +358,20 @@ func (m *DescribeAclsResponseResource) decodeClassic(d *codec.Decoder, b []byte,
 		elem.Operation = int8(p[0])
 		elem.PermissionType = int8(p[1])
 		i += 2
+
 		codec.DropTags(&elem.UnknownTags)
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 2 and later.
 func (m *DescribeAclsResponseResource) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, byte(m.ResourceType))
 	b = append(e.CompactStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
 	b = append(b, byte(m.PatternType))
+
 	b = codec.AppendCompactLen(b, len(m.Acls))
 	if e.Failed() {
 		return b
@@ -352,39 +380,47 @@ func (m *DescribeAclsResponseResource) encodeFlexible(e *codec.Encoder, b []byte
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Principal), "Principal"), elem.Principal...)
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
+
 		b = codec.Extend(b, 2)
 		p := b[len(b)-2:]
 		p[0] = byte(elem.Operation)
 		p[1] = byte(elem.PermissionType)
+
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Acls", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DescribeAclsResponseResource) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeAclsResponseSlabs, groups int) int {
+// decodeFlexible is for version 2 and later.
+func (m *DescribeAclsResponseResource) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeAclsResponseSlabs, remaining int) int {
 	if len(b)-i < 1 {
 		return d.ShortRun(b, i, "ResourceType:1")
 	}
 	m.ResourceType = int8(b[i])
 	i++
+
 	i = d.CompactString(b, i, &m.ResourceName, "ResourceName")
+
 	if i < 0 || len(b)-i < 1 {
 		return d.ShortRun(b, i, "PatternType:1")
 	}
 	m.PatternType = int8(b[i])
 	i++
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Acls")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Acls") // 5 is a lower bound on an element's size
 	if n > cap(m.Acls) || m.Acls == nil {
-		m.Acls = slabs.describeAclsResponseAclDescriptionList.Make(n, groups, (len(b)-i)/5)
+		m.Acls = slabs.describeAclsResponseAclDescriptionList.Make(n, remaining, (len(b)-i)/5)
 	}
 	m.Acls = m.Acls[:n]
 	for j, list := 0, m.Acls; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Principal, "Principal")
 		i = d.CompactString(b, i, &elem.Host, "Host")
+
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "Operation:1 PermissionType:1"), "Acls", j)
 		}
@@ -392,11 +428,13 @@ func (m *DescribeAclsResponseResource) decodeFlexible(d *codec.Decoder, b []byte
 		elem.Operation = int8(p[0])
 		elem.PermissionType = int8(p[1])
 		i += 2
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Acls", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -16,7 +16,7 @@ import (
 // Version 1 switches to flexible encoding (KIP-482).
 //
 //	field       versions  wire type
-//	Components  0+        []ComponentData
+//	Components  0+        []DescribeClientQuotasRequestComponentData
 //	Strict      0+        bool
 type DescribeClientQuotasRequest struct {
 	// Conditions that an entity must meet, at most one for each entity type; an
@@ -27,7 +27,7 @@ type DescribeClientQuotasRequest struct {
 	// false to also find entities with more types.
 	Strict bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeClientQuotasRequestComponentData is an element of
@@ -47,14 +47,20 @@ type DescribeClientQuotasRequestComponentData struct {
 
 	// Entities that meet the condition: 0 the one named in Match, 1 the default
 	// entity of the type, 2 all names and the default of the type.
+	//
+	// The defaults of MatchType and Match silently find nothing. Set Match to a
+	// name, or set MatchType to 2 and Match to null.
 	MatchType int8
 
 	// Name to look for when MatchType is 0; null for the other values.
 	//
+	// The defaults of MatchType and Match silently find nothing. Set Match to a
+	// name, or set MatchType to 2 and Match to null.
+	//
 	// Can be null, default "".
 	Match kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeClientQuotasRequest returns a DescribeClientQuotasRequest with
@@ -80,6 +86,12 @@ func (*DescribeClientQuotasRequest) Info() kwire.Info { return describeClientQuo
 // SetDefaults sets all fields to their defaults.
 func (m *DescribeClientQuotasRequest) SetDefaults() { *m = DescribeClientQuotasRequest{} }
 
+// NewResponse returns the response to this request: a
+// DescribeClientQuotasResponse with all fields set to their defaults.
+func (*DescribeClientQuotasRequest) NewResponse() *DescribeClientQuotasResponse {
+	return NewDescribeClientQuotasResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeClientQuotasRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 1 {
@@ -100,7 +112,7 @@ func (m *DescribeClientQuotasRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeClientQuotasRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&describeClientQuotasRequestInfo, version, m == nil)
@@ -128,8 +140,9 @@ func (m *DescribeClientQuotasRequestComponentData) SetDefaults() {
 	}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeClientQuotasRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version == 0 {
+	if version == 0 { // not flexible
 		b = codec.AppendClassicLen(b, len(m.Components))
 		for j, list := 0, m.Components; j < len(list); j++ {
 			elem := &list[j]
@@ -143,12 +156,15 @@ func (m *DescribeClientQuotasRequest) encode(e *codec.Encoder, b []byte, version
 				return e.InElement(b, "Components", j)
 			}
 		}
+
 		b = append(b, codec.BoolByte(m.Strict))
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.AppendCompactLen(b, len(m.Components))
 	for j, list := 0, m.Components; j < len(list); j++ {
 		elem := &list[j]
@@ -160,26 +176,31 @@ func (m *DescribeClientQuotasRequest) encode(e *codec.Encoder, b []byte, version
 			return e.InElement(b, "Components", j)
 		}
 	}
+
 	b = append(b, codec.BoolByte(m.Strict))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeClientQuotasRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 1)
-	n, i := d.ArrayLen(b, i, form, 4, "Components")
+	n, i := d.ArrayLen(b, i, form, 4, "Components") // 4 is a lower bound on an element's size
 	if n > cap(m.Components) || m.Components == nil {
 		m.Components = make([]DescribeClientQuotasRequestComponentData, n)
 	}
 	m.Components = m.Components[:n]
-	if version == 0 {
+	if version == 0 { // not flexible
 		for j, list := 0, m.Components; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.EntityType, "EntityType")
+
 			if i < 0 || len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "MatchType:1"), "Components", j)
 			}
 			elem.MatchType = int8(b[i])
 			i++
+
 			i = d.ClassicNullString(b, i, &elem.Match, "Match")
 			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
@@ -190,19 +211,22 @@ func (m *DescribeClientQuotasRequest) decode(d *codec.Decoder, b []byte, i int, 
 		for j, list := 0, m.Components; j < len(list); j++ {
 			elem := &list[j]
 			i = d.CompactString(b, i, &elem.EntityType, "EntityType")
+
 			if i < 0 || len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "MatchType:1"), "Components", j)
 			}
 			elem.MatchType = int8(b[i])
 			i++
+
 			i = d.CompactNullString(b, i, &elem.Match, "Match")
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Components", j)
 			}
 		}
 	}
+
 	m.Strict, i = d.Bool(b, i, "Strict")
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

@@ -26,7 +26,7 @@ import (
 //	ThrottleTimeMs  0+        int32
 //	ErrorCode       0+        int16
 //	ErrorMessage    0+        string, nullable
-//	Entries         0+        []EntryData, nullable
+//	Entries         0+        []DescribeClientQuotasResponseEntryData, nullable
 type DescribeClientQuotasResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -46,15 +46,15 @@ type DescribeClientQuotasResponse struct {
 	// Can be null, default empty.
 	Entries []DescribeClientQuotasResponseEntryData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeClientQuotasResponseEntryData is an element of
 // DescribeClientQuotasResponse.Entries.
 //
 //	field   versions  wire type
-//	Entity  0+        []EntityData
-//	Values  0+        []ValueData
+//	Entity  0+        []DescribeClientQuotasResponseEntityData
+//	Values  0+        []DescribeClientQuotasResponseValueData
 type DescribeClientQuotasResponseEntryData struct {
 	// Parts that make up the entity, for instance a user and a client ID
 	// together.
@@ -63,7 +63,7 @@ type DescribeClientQuotasResponseEntryData struct {
 	// Quotas that are set for exactly this entity.
 	Values []DescribeClientQuotasResponseValueData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeClientQuotasResponseEntityData is an element of
@@ -85,7 +85,7 @@ type DescribeClientQuotasResponseEntityData struct {
 	// Can be null, default "".
 	EntityName kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeClientQuotasResponseValueData is an element of
@@ -103,7 +103,7 @@ type DescribeClientQuotasResponseValueData struct {
 	// partition mutations or connections per second.
 	Value float64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeClientQuotasResponse returns a DescribeClientQuotasResponse with
@@ -157,7 +157,7 @@ func (m *DescribeClientQuotasResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeClientQuotasResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&describeClientQuotasResponseInfo, version, m == nil)
@@ -209,18 +209,22 @@ func (m *DescribeClientQuotasResponseValueData) SetDefaults() {
 }
 
 // describeClientQuotasResponseSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type describeClientQuotasResponseSlabs struct {
 	describeClientQuotasResponseEntityDataList codec.Slab[DescribeClientQuotasResponseEntityData]
 	describeClientQuotasResponseValueDataList  codec.Slab[DescribeClientQuotasResponseValueData]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeClientQuotasResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version == 0 {
+	if version == 0 { // not flexible
 		b = codec.Extend(b, 6)
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 		binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+
 		b = codec.AppendClassicLen(b, codec.NullableLen(m.Entries))
 		if e.Failed() {
 			return b
@@ -230,16 +234,21 @@ func (m *DescribeClientQuotasResponse) encode(e *codec.Encoder, b []byte, versio
 				return e.InElement(b, "Entries", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.Entries))
 	if e.Failed() {
 		return b
@@ -249,26 +258,30 @@ func (m *DescribeClientQuotasResponse) encode(e *codec.Encoder, b []byte, versio
 			return e.InElement(b, "Entries", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeClientQuotasResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeClientQuotasResponseSlabs) int {
 	form := codec.FormOf(version >= 1)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.NullString(b, i, form, &m.ErrorMessage, "ErrorMessage")
-	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "Entries")
+
+	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "Entries") // 3 is a lower bound on an element's size
 	if n < 0 {
 		m.Entries = nil
 	} else {
 		if n > cap(m.Entries) || m.Entries == nil {
 			m.Entries = codec.MakeOuter[DescribeClientQuotasResponseEntryData](n, &slabs.describeClientQuotasResponseEntityDataList)
 		} else if n > len(m.Entries) {
-			clear(m.Entries[len(m.Entries):n])
+			clear(m.Entries[len(m.Entries):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.Entries = m.Entries[:n]
 	}
-	if version == 0 {
+	if version == 0 { // not flexible
 		for j := range m.Entries {
 			if i = m.Entries[j].decodeClassic(d, b, i, version, slabs, len(m.Entries)-j); i < 0 {
 				return d.InElement(i, "Entries", j)
@@ -281,9 +294,11 @@ func (m *DescribeClientQuotasResponse) decode(d *codec.Decoder, b []byte, i int,
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 1.
 func (m *DescribeClientQuotasResponseEntryData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendClassicLen(b, len(m.Entity))
 	for j, list := 0, m.Entity; j < len(list); j++ {
@@ -297,6 +312,7 @@ func (m *DescribeClientQuotasResponseEntryData) encodeClassic(e *codec.Encoder, 
 			return e.InElement(b, "Entity", j)
 		}
 	}
+
 	b = codec.AppendClassicLen(b, len(m.Values))
 	for j, list := 0, m.Values; j < len(list); j++ {
 		elem := &list[j]
@@ -309,16 +325,18 @@ func (m *DescribeClientQuotasResponseEntryData) encodeClassic(e *codec.Encoder, 
 			return e.InElement(b, "Values", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *DescribeClientQuotasResponseEntryData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeClientQuotasResponseSlabs, groups int) int {
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Entity")
+// decodeClassic is for versions before 1.
+func (m *DescribeClientQuotasResponseEntryData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeClientQuotasResponseSlabs, remaining int) int {
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Entity") // 4 is a lower bound on an element's size
 	if n > cap(m.Entity) || m.Entity == nil {
-		m.Entity = slabs.describeClientQuotasResponseEntityDataList.Make(n, groups, (len(b)-i)/4)
+		m.Entity = slabs.describeClientQuotasResponseEntityDataList.Make(n, remaining, (len(b)-i)/4)
 	}
 	m.Entity = m.Entity[:n]
 	for j, list := 0, m.Entity; j < len(list); j++ {
@@ -330,25 +348,30 @@ func (m *DescribeClientQuotasResponseEntryData) decodeClassic(d *codec.Decoder, 
 			return d.InElement(i, "Entity", j)
 		}
 	}
-	n, i = d.ClassicArrayLen(b, i, codec.Classic, 10, "Values")
+
+	n, i = d.ClassicArrayLen(b, i, codec.Classic, 10, "Values") // 10 is a lower bound on an element's size
 	if n > cap(m.Values) || m.Values == nil {
-		m.Values = slabs.describeClientQuotasResponseValueDataList.Make(n, groups, (len(b)-i)/10)
+		m.Values = slabs.describeClientQuotasResponseValueDataList.Make(n, remaining, (len(b)-i)/10)
 	}
 	m.Values = m.Values[:n]
 	for j, list := 0, m.Values; j < len(list); j++ {
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.Key, "Key")
+
 		if i < 0 || len(b)-i < 8 {
 			return d.InElement(d.ShortRun(b, i, "Value:8"), "Values", j)
 		}
 		elem.Value = math.Float64frombits(binary.BigEndian.Uint64(b[i:]))
 		i += 8
+
 		codec.DropTags(&elem.UnknownTags)
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 1 and later.
 func (m *DescribeClientQuotasResponseEntryData) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Entity))
 	for j, list := 0, m.Entity; j < len(list); j++ {
@@ -360,6 +383,7 @@ func (m *DescribeClientQuotasResponseEntryData) encodeFlexible(e *codec.Encoder,
 			return e.InElement(b, "Entity", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Values))
 	for j, list := 0, m.Values; j < len(list); j++ {
 		elem := &list[j]
@@ -370,13 +394,15 @@ func (m *DescribeClientQuotasResponseEntryData) encodeFlexible(e *codec.Encoder,
 			return e.InElement(b, "Values", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DescribeClientQuotasResponseEntryData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeClientQuotasResponseSlabs, groups int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Entity")
+// decodeFlexible is for version 1 and later.
+func (m *DescribeClientQuotasResponseEntryData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeClientQuotasResponseSlabs, remaining int) int {
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Entity") // 3 is a lower bound on an element's size
 	if n > cap(m.Entity) || m.Entity == nil {
-		m.Entity = slabs.describeClientQuotasResponseEntityDataList.Make(n, groups, (len(b)-i)/3)
+		m.Entity = slabs.describeClientQuotasResponseEntityDataList.Make(n, remaining, (len(b)-i)/3)
 	}
 	m.Entity = m.Entity[:n]
 	for j, list := 0, m.Entity; j < len(list); j++ {
@@ -384,29 +410,33 @@ func (m *DescribeClientQuotasResponseEntryData) decodeFlexible(d *codec.Decoder,
 		i = d.CompactString(b, i, &elem.EntityType, "EntityType")
 		i = d.CompactNullString(b, i, &elem.EntityName, "EntityName")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Entity", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 10, "Values")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 10, "Values") // 10 is a lower bound on an element's size
 	if n > cap(m.Values) || m.Values == nil {
-		m.Values = slabs.describeClientQuotasResponseValueDataList.Make(n, groups, (len(b)-i)/10)
+		m.Values = slabs.describeClientQuotasResponseValueDataList.Make(n, remaining, (len(b)-i)/10)
 	}
 	m.Values = m.Values[:n]
 	for j, list := 0, m.Values; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Key, "Key")
+
 		if i < 0 || len(b)-i < 8 {
 			return d.InElement(d.ShortRun(b, i, "Value:8"), "Values", j)
 		}
 		elem.Value = math.Float64frombits(binary.BigEndian.Uint64(b[i:]))
 		i += 8
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Values", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -40,7 +40,7 @@ type DescribeClusterRequest struct {
 	// Versions 2+.
 	IncludeFencedBrokers bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeClusterRequest returns a DescribeClusterRequest with all fields
@@ -72,6 +72,12 @@ func (m *DescribeClusterRequest) SetDefaults() {
 	}
 }
 
+// NewResponse returns the response to this request: a DescribeClusterResponse
+// with all fields set to their defaults.
+func (*DescribeClusterRequest) NewResponse() *DescribeClusterResponse {
+	return NewDescribeClusterResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeClusterRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 2 {
@@ -92,7 +98,7 @@ func (m *DescribeClusterRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeClusterRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&describeClusterRequestInfo, version, m == nil)
@@ -103,6 +109,7 @@ func (m *DescribeClusterRequest) DecodeWith(src []byte, version int16, flags kwi
 	return d.End(src, i, &describeClusterRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeClusterRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, codec.BoolByte(m.IncludeClusterAuthorizedOperations))
 	if version >= 1 {
@@ -118,6 +125,8 @@ func (m *DescribeClusterRequest) encode(e *codec.Encoder, b []byte, version int1
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeClusterRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.IncludeClusterAuthorizedOperations, i = d.Bool(b, i, "IncludeClusterAuthorizedOperations")
 	if version >= 1 {

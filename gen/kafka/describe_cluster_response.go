@@ -30,7 +30,7 @@ import (
 //	EndpointType                 1+        int8
 //	ClusterId                    0+        string
 //	ControllerId                 0+        int32
-//	Brokers                      0+        []DescribeClusterBroker
+//	Brokers                      0+        []DescribeClusterResponseBroker
 //	ClusterAuthorizedOperations  0+        int32
 type DescribeClusterResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
@@ -72,7 +72,7 @@ type DescribeClusterResponse struct {
 	// Default -2147483648.
 	ClusterAuthorizedOperations int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeClusterResponseBroker is an element of
@@ -108,7 +108,7 @@ type DescribeClusterResponseBroker struct {
 	// Versions 2+.
 	IsFenced bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeClusterResponse returns a DescribeClusterResponse with all fields
@@ -141,6 +141,17 @@ func (m *DescribeClusterResponse) SetDefaults() {
 	}
 }
 
+// FindBroker returns the first element of Brokers with the given key, or nil
+// if there is none. It uses linear search.
+func (m *DescribeClusterResponse) FindBroker(brokerId int32) *DescribeClusterResponseBroker {
+	for i := range m.Brokers {
+		if e := &m.Brokers[i]; e.BrokerId == brokerId {
+			return e
+		}
+	}
+	return nil
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeClusterResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 2 {
@@ -161,7 +172,7 @@ func (m *DescribeClusterResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeClusterResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&describeClusterResponseInfo, version, m == nil)
@@ -182,11 +193,13 @@ func NewDescribeClusterResponseBroker() *DescribeClusterResponseBroker {
 // SetDefaults sets all fields to their defaults.
 func (m *DescribeClusterResponseBroker) SetDefaults() { *m = DescribeClusterResponseBroker{} }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeClusterResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	if version >= 1 {
 		b = append(b, byte(m.EndpointType))
@@ -195,6 +208,7 @@ func (m *DescribeClusterResponse) encode(e *codec.Encoder, b []byte, version int
 	}
 	b = append(e.CompactStringLen(b, len(m.ClusterId), "ClusterId"), m.ClusterId...)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ControllerId))
+
 	b = codec.AppendCompactLen(b, len(m.Brokers))
 	if e.Failed() {
 		return b
@@ -215,10 +229,13 @@ func (m *DescribeClusterResponse) encode(e *codec.Encoder, b []byte, version int
 			return e.InElement(b, "Brokers", j)
 		}
 	}
+
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ClusterAuthorizedOperations))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeClusterResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
@@ -230,7 +247,8 @@ func (m *DescribeClusterResponse) decode(d *codec.Decoder, b []byte, i int, vers
 	}
 	i = d.CompactString(b, i, &m.ClusterId, "ClusterId")
 	m.ControllerId, i = d.Int32(b, i, "ControllerId")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 11, "Brokers")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 11, "Brokers") // 11 is a lower bound on an element's size
 	if n > cap(m.Brokers) || m.Brokers == nil {
 		m.Brokers = make([]DescribeClusterResponseBroker, n)
 	}
@@ -242,13 +260,17 @@ func (m *DescribeClusterResponse) decode(d *codec.Decoder, b []byte, i int, vers
 		}
 		elem.BrokerId = int32(binary.BigEndian.Uint32(b[i:]))
 		i += 4
+
 		i = d.CompactString(b, i, &elem.Host, "Host")
+
 		if i < 0 || len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "Port:4"), "Brokers", j)
 		}
 		elem.Port = int32(binary.BigEndian.Uint32(b[i:]))
 		i += 4
+
 		i = d.CompactNullString(b, i, &elem.Rack, "Rack")
+
 		if version >= 2 {
 			if i < 0 || len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "IsFenced:1"), "Brokers", j)
@@ -258,12 +280,14 @@ func (m *DescribeClusterResponse) decode(d *codec.Decoder, b []byte, i int, vers
 		} else {
 			elem.IsFenced = false
 		}
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Brokers", j)
 		}
 	}
+
 	m.ClusterAuthorizedOperations, i = d.Int32(b, i, "ClusterAuthorizedOperations")
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -23,7 +23,7 @@ import (
 // Version 4 switches to flexible encoding (KIP-482).
 //
 //	field                 versions  wire type
-//	Resources             1+        []DescribeConfigsResource
+//	Resources             1+        []DescribeConfigsRequestResource
 //	IncludeSynonyms       1+        bool
 //	IncludeDocumentation  3+        bool
 type DescribeConfigsRequest struct {
@@ -39,7 +39,7 @@ type DescribeConfigsRequest struct {
 	// Versions 3+.
 	IncludeDocumentation bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeConfigsRequestResource is an element of
@@ -61,6 +61,8 @@ type DescribeConfigsRequestResource struct {
 
 	// Name of the resource: of a topic, group or metrics subscription, or a
 	// node ID in decimal digits; empty for the cluster-wide default of brokers.
+	//
+	// Set the node ID to get a broker's own settings.
 	ResourceName string
 
 	// Names of the settings to return; null or an empty list returns all of
@@ -69,7 +71,7 @@ type DescribeConfigsRequestResource struct {
 	// Can be null, default empty.
 	ConfigurationKeys []string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeConfigsRequest returns a DescribeConfigsRequest with all fields
@@ -93,6 +95,12 @@ func (*DescribeConfigsRequest) Info() kwire.Info { return describeConfigsRequest
 // SetDefaults sets all fields to their defaults.
 func (m *DescribeConfigsRequest) SetDefaults() { *m = DescribeConfigsRequest{} }
 
+// NewResponse returns the response to this request: a DescribeConfigsResponse
+// with all fields set to their defaults.
+func (*DescribeConfigsRequest) NewResponse() *DescribeConfigsResponse {
+	return NewDescribeConfigsResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeConfigsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 1 || version > 4 {
@@ -113,7 +121,7 @@ func (m *DescribeConfigsRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeConfigsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 4 {
 		return codec.Unsupported(&describeConfigsRequestInfo, version, m == nil)
@@ -144,13 +152,15 @@ func (m *DescribeConfigsRequestResource) SetDefaults() {
 	}
 }
 
-// describeConfigsRequestSlabs batches the allocations of nested slices.
+// describeConfigsRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type describeConfigsRequestSlabs struct {
 	strings codec.Slab[string]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeConfigsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 3 {
+	if version <= 3 { // not flexible
 		b = codec.AppendClassicLen(b, len(m.Resources))
 		for j, list := 0, m.Resources; j < len(list); j++ {
 			elem := &list[j]
@@ -164,6 +174,7 @@ func (m *DescribeConfigsRequest) encode(e *codec.Encoder, b []byte, version int1
 				return e.InElement(b, "Resources", j)
 			}
 		}
+
 		b = append(b, codec.BoolByte(m.IncludeSynonyms))
 		if version >= 3 {
 			b = append(b, codec.BoolByte(m.IncludeDocumentation))
@@ -175,6 +186,8 @@ func (m *DescribeConfigsRequest) encode(e *codec.Encoder, b []byte, version int1
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.AppendCompactLen(b, len(m.Resources))
 	for j, list := 0, m.Resources; j < len(list); j++ {
 		elem := &list[j]
@@ -186,23 +199,27 @@ func (m *DescribeConfigsRequest) encode(e *codec.Encoder, b []byte, version int1
 			return e.InElement(b, "Resources", j)
 		}
 	}
+
 	b = codec.Extend(b, 2)
 	p := b[len(b)-2:]
 	p[0] = codec.BoolByte(m.IncludeSynonyms)
 	p[1] = codec.BoolByte(m.IncludeDocumentation)
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeConfigsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeConfigsRequestSlabs) int {
 	form := codec.FormOf(version >= 4)
-	n, i := d.ArrayLen(b, i, form, 4, "Resources")
+	n, i := d.ArrayLen(b, i, form, 4, "Resources") // 4 is a lower bound on an element's size
 	if n > cap(m.Resources) || m.Resources == nil {
 		m.Resources = make([]DescribeConfigsRequestResource, n)
 	} else if n > len(m.Resources) {
-		clear(m.Resources[len(m.Resources):n])
+		clear(m.Resources[len(m.Resources):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Resources = m.Resources[:n]
-	if version <= 3 {
+	if version <= 3 { // not flexible
 		for j, list := 0, m.Resources; j < len(list); j++ {
 			elem := &list[j]
 			if len(b)-i < 1 {
@@ -210,6 +227,7 @@ func (m *DescribeConfigsRequest) decode(d *codec.Decoder, b []byte, i int, versi
 			}
 			elem.ResourceType = int8(b[i])
 			i++
+
 			i = d.ClassicString(b, i, &elem.ResourceName, "ResourceName")
 			i = d.Strings(b, i, codec.Classic|codec.Nullable, &elem.ConfigurationKeys, &slabs.strings, len(m.Resources)-j, "ConfigurationKeys")
 			codec.DropTags(&elem.UnknownTags)
@@ -225,15 +243,17 @@ func (m *DescribeConfigsRequest) decode(d *codec.Decoder, b []byte, i int, versi
 			}
 			elem.ResourceType = int8(b[i])
 			i++
+
 			i = d.CompactString(b, i, &elem.ResourceName, "ResourceName")
 			i = d.Strings(b, i, codec.Compact|codec.Nullable, &elem.ConfigurationKeys, &slabs.strings, len(m.Resources)-j, "ConfigurationKeys")
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Resources", j)
 			}
 		}
 	}
+
 	m.IncludeSynonyms, i = d.Bool(b, i, "IncludeSynonyms")
 	if version >= 3 {
 		m.IncludeDocumentation, i = d.Bool(b, i, "IncludeDocumentation")

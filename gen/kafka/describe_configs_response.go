@@ -29,7 +29,7 @@ import (
 //
 //	field           versions  wire type
 //	ThrottleTimeMs  1+        int32
-//	Results         1+        []DescribeConfigsResult
+//	Results         1+        []DescribeConfigsResponseResult
 type DescribeConfigsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -38,7 +38,7 @@ type DescribeConfigsResponse struct {
 	// Settings found, one entry per requested resource.
 	Results []DescribeConfigsResponseResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeConfigsResponseResult is an element of
@@ -52,7 +52,7 @@ type DescribeConfigsResponse struct {
 //	ErrorMessage  1+        string, nullable
 //	ResourceType  1+        int8
 //	ResourceName  1+        string
-//	Configs       1+        []DescribeConfigsResourceResult
+//	Configs       1+        []DescribeConfigsResponseResourceResult
 type DescribeConfigsResponseResult struct {
 	// Error code for this resource; 0 means that Configs is filled.
 	ErrorCode kerror.Code
@@ -75,7 +75,7 @@ type DescribeConfigsResponseResult struct {
 	// Settings of the resource, one entry per key.
 	Configs []DescribeConfigsResponseResourceResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeConfigsResponseResourceResult is an element of
@@ -91,7 +91,7 @@ type DescribeConfigsResponseResult struct {
 //	ReadOnly       1+        bool
 //	ConfigSource   1+        int8
 //	IsSensitive    1+        bool
-//	Synonyms       1+        []DescribeConfigsSynonym
+//	Synonyms       1+        []DescribeConfigsResponseSynonym
 //	ConfigType     3+        int8
 //	Documentation  3+        string, nullable
 type DescribeConfigsResponseResourceResult struct {
@@ -123,16 +123,17 @@ type DescribeConfigsResponseResourceResult struct {
 	// Data type of the value: 1 boolean, 2 string, 3 int, 4 short, 5 long, 6
 	// double, 7 list, 8 class, 9 password; 0 is unknown (KIP-569).
 	//
-	// Versions 3+ (omitted in others), see kenum.ConfigType for named values.
+	// Versions 3+ (silently omitted in others), see kenum.ConfigType for named
+	// values.
 	ConfigType int8
 
 	// Explanatory text for people; null unless IncludeDocumentation was set
 	// (KIP-569).
 	//
-	// Versions 3+ (omitted in others), can be null, default "".
+	// Versions 3+ (silently omitted in others), can be null, default "".
 	Documentation kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeConfigsResponseSynonym is an element of
@@ -160,7 +161,7 @@ type DescribeConfigsResponseSynonym struct {
 	// See kenum.ConfigSource for named values.
 	Source int8
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeConfigsResponse returns a DescribeConfigsResponse with all fields
@@ -203,7 +204,7 @@ func (m *DescribeConfigsResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeConfigsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 4 {
 		return codec.Unsupported(&describeConfigsResponseInfo, version, m == nil)
@@ -263,47 +264,58 @@ func (m *DescribeConfigsResponseSynonym) SetDefaults() {
 	}
 }
 
-// describeConfigsResponseSlabs batches the allocations of nested slices.
+// describeConfigsResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type describeConfigsResponseSlabs struct {
 	describeConfigsResponseResourceResultList codec.Slab[DescribeConfigsResponseResourceResult]
 	describeConfigsResponseSynonymList        codec.Slab[DescribeConfigsResponseSynonym]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeConfigsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 3 {
+	if version <= 3 { // not flexible
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 		b = codec.AppendClassicLen(b, len(m.Results))
 		for j := range m.Results {
 			if b = m.Results[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Results", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.Results))
 	for j := range m.Results {
 		if b = m.Results[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Results", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeConfigsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeConfigsResponseSlabs) int {
 	form := codec.FormOf(version >= 4)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.ArrayLen(b, i, form, 7, "Results")
+
+	n, i := d.ArrayLen(b, i, form, 7, "Results") // 7 is a lower bound on an element's size
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = codec.MakeOuter[DescribeConfigsResponseResult](n, &slabs.describeConfigsResponseResourceResultList)
 	} else if n > len(m.Results) {
-		clear(m.Results[len(m.Results):n])
+		clear(m.Results[len(m.Results):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Results = m.Results[:n]
-	if version <= 3 {
+	if version <= 3 { // not flexible
 		for j := range m.Results {
 			if i = m.Results[j].decodeClassic(d, b, i, version, slabs, len(m.Results)-j); i < 0 {
 				return d.InElement(i, "Results", j)
@@ -316,14 +328,17 @@ func (m *DescribeConfigsResponse) decode(d *codec.Decoder, b []byte, i int, vers
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 4.
 func (m *DescribeConfigsResponseResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	b = append(b, byte(m.ResourceType))
 	b = append(e.ClassicStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
+
 	b = codec.AppendClassicLen(b, len(m.Configs))
 	if e.Failed() {
 		return b
@@ -333,47 +348,56 @@ func (m *DescribeConfigsResponseResult) encodeClassic(e *codec.Encoder, b []byte
 			return e.InElement(b, "Configs", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *DescribeConfigsResponseResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeConfigsResponseSlabs, groups int) int {
+// decodeClassic is for versions before 4.
+func (m *DescribeConfigsResponseResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeConfigsResponseSlabs, remaining int) int {
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 	i += 2
+
 	i = d.ClassicNullString(b, i, &m.ErrorMessage, "ErrorMessage")
+
 	if i < 0 || len(b)-i < 1 {
 		return d.ShortRun(b, i, "ResourceType:1")
 	}
 	m.ResourceType = int8(b[i])
 	i++
+
 	i = d.ClassicString(b, i, &m.ResourceName, "ResourceName")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 11, "Configs")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 11, "Configs") // 11 is a lower bound on an element's size
 	if n > cap(m.Configs) || m.Configs == nil {
-		m.Configs = slabs.describeConfigsResponseResourceResultList.Make(n, groups, (len(b)-i)/11)
+		m.Configs = slabs.describeConfigsResponseResourceResultList.Make(n, remaining, (len(b)-i)/11)
 	} else if n > len(m.Configs) {
-		clear(m.Configs[len(m.Configs):n])
+		clear(m.Configs[len(m.Configs):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Configs = m.Configs[:n]
-	configsLeft := codec.Groups(groups, len(m.Configs))
+	configsLeft := codec.Groups(remaining, len(m.Configs))
 	for j := range m.Configs {
 		if i = m.Configs[j].decodeClassic(d, b, i, version, slabs, configsLeft-j); i < 0 {
 			return d.InElement(i, "Configs", j)
 		}
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 4 and later.
 func (m *DescribeConfigsResponseResult) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	b = append(b, byte(m.ResourceType))
 	b = append(e.CompactStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
+
 	b = codec.AppendCompactLen(b, len(m.Configs))
 	if e.Failed() {
 		return b
@@ -383,46 +407,56 @@ func (m *DescribeConfigsResponseResult) encodeFlexible(e *codec.Encoder, b []byt
 			return e.InElement(b, "Configs", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DescribeConfigsResponseResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeConfigsResponseSlabs, groups int) int {
+// decodeFlexible is for version 4 and later.
+func (m *DescribeConfigsResponseResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeConfigsResponseSlabs, remaining int) int {
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 	i += 2
+
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
+
 	if i < 0 || len(b)-i < 1 {
 		return d.ShortRun(b, i, "ResourceType:1")
 	}
 	m.ResourceType = int8(b[i])
 	i++
+
 	i = d.CompactString(b, i, &m.ResourceName, "ResourceName")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "Configs")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "Configs") // 9 is a lower bound on an element's size
 	if n > cap(m.Configs) || m.Configs == nil {
-		m.Configs = slabs.describeConfigsResponseResourceResultList.Make(n, groups, (len(b)-i)/9)
+		m.Configs = slabs.describeConfigsResponseResourceResultList.Make(n, remaining, (len(b)-i)/9)
 	} else if n > len(m.Configs) {
-		clear(m.Configs[len(m.Configs):n])
+		clear(m.Configs[len(m.Configs):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Configs = m.Configs[:n]
-	configsLeft := codec.Groups(groups, len(m.Configs))
+	configsLeft := codec.Groups(remaining, len(m.Configs))
 	for j := range m.Configs {
 		if i = m.Configs[j].decodeFlexible(d, b, i, version, slabs, configsLeft-j); i < 0 {
 			return d.InElement(i, "Configs", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 4.
 func (m *DescribeConfigsResponseResourceResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.Value), "Value"), m.Value)
+
 	b = codec.Extend(b, 3)
 	p := b[len(b)-3:]
 	p[0] = codec.BoolByte(m.ReadOnly)
 	p[1] = byte(m.ConfigSource)
 	p[2] = codec.BoolByte(m.IsSensitive)
+
 	b = codec.AppendClassicLen(b, len(m.Synonyms))
 	if e.Failed() {
 		return b
@@ -439,6 +473,7 @@ func (m *DescribeConfigsResponseResourceResult) encodeClassic(e *codec.Encoder, 
 			return e.InElement(b, "Synonyms", j)
 		}
 	}
+
 	if version >= 3 {
 		b = append(b, byte(m.ConfigType))
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.Documentation), "Documentation"), m.Documentation)
@@ -449,9 +484,11 @@ func (m *DescribeConfigsResponseResourceResult) encodeClassic(e *codec.Encoder, 
 	return b
 }
 
-func (m *DescribeConfigsResponseResourceResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeConfigsResponseSlabs, groups int) int {
+// decodeClassic is for versions before 4.
+func (m *DescribeConfigsResponseResourceResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeConfigsResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 	i = d.ClassicNullString(b, i, &m.Value, "Value")
+
 	if i < 0 || len(b)-i < 3 {
 		return d.ShortRun(b, i, "ReadOnly:1 ConfigSource:1 IsSensitive:1")
 	}
@@ -460,45 +497,54 @@ func (m *DescribeConfigsResponseResourceResult) decodeClassic(d *codec.Decoder, 
 	m.ConfigSource = int8(p[1])
 	m.IsSensitive = p[2] != 0
 	i += 3
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 5, "Synonyms")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 5, "Synonyms") // 5 is a lower bound on an element's size
 	if n > cap(m.Synonyms) || m.Synonyms == nil {
-		m.Synonyms = slabs.describeConfigsResponseSynonymList.Make(n, groups, (len(b)-i)/5)
+		m.Synonyms = slabs.describeConfigsResponseSynonymList.Make(n, remaining, (len(b)-i)/5)
 	}
 	m.Synonyms = m.Synonyms[:n]
 	for j, list := 0, m.Synonyms; j < len(list); j++ {
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.Name, "Name")
 		i = d.ClassicNullString(b, i, &elem.Value, "Value")
+
 		if i < 0 || len(b)-i < 1 {
 			return d.InElement(d.ShortRun(b, i, "Source:1"), "Synonyms", j)
 		}
 		elem.Source = int8(b[i])
 		i++
+
 		codec.DropTags(&elem.UnknownTags)
 	}
+
 	if version >= 3 {
 		if i < 0 || len(b)-i < 1 {
 			return d.ShortRun(b, i, "ConfigType:1")
 		}
 		m.ConfigType = int8(b[i])
 		i++
+
 		i = d.ClassicNullString(b, i, &m.Documentation, "Documentation")
 	} else {
 		m.ConfigType = 0
 		m.Documentation = kwire.StringOf("")
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 4 and later.
 func (m *DescribeConfigsResponseResourceResult) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Value), "Value"), m.Value)
+
 	b = codec.Extend(b, 3)
 	p := b[len(b)-3:]
 	p[0] = codec.BoolByte(m.ReadOnly)
 	p[1] = byte(m.ConfigSource)
 	p[2] = codec.BoolByte(m.IsSensitive)
+
 	b = codec.AppendCompactLen(b, len(m.Synonyms))
 	if e.Failed() {
 		return b
@@ -513,14 +559,17 @@ func (m *DescribeConfigsResponseResourceResult) encodeFlexible(e *codec.Encoder,
 			return e.InElement(b, "Synonyms", j)
 		}
 	}
+
 	b = append(b, byte(m.ConfigType))
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Documentation), "Documentation"), m.Documentation)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DescribeConfigsResponseResourceResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeConfigsResponseSlabs, groups int) int {
+// decodeFlexible is for version 4 and later.
+func (m *DescribeConfigsResponseResourceResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeConfigsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 	i = d.CompactNullString(b, i, &m.Value, "Value")
+
 	if i < 0 || len(b)-i < 3 {
 		return d.ShortRun(b, i, "ReadOnly:1 ConfigSource:1 IsSensitive:1")
 	}
@@ -529,31 +578,36 @@ func (m *DescribeConfigsResponseResourceResult) decodeFlexible(d *codec.Decoder,
 	m.ConfigSource = int8(p[1])
 	m.IsSensitive = p[2] != 0
 	i += 3
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 4, "Synonyms")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 4, "Synonyms") // 4 is a lower bound on an element's size
 	if n > cap(m.Synonyms) || m.Synonyms == nil {
-		m.Synonyms = slabs.describeConfigsResponseSynonymList.Make(n, groups, (len(b)-i)/4)
+		m.Synonyms = slabs.describeConfigsResponseSynonymList.Make(n, remaining, (len(b)-i)/4)
 	}
 	m.Synonyms = m.Synonyms[:n]
 	for j, list := 0, m.Synonyms; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		i = d.CompactNullString(b, i, &elem.Value, "Value")
+
 		if i < 0 || len(b)-i < 1 {
 			return d.InElement(d.ShortRun(b, i, "Source:1"), "Synonyms", j)
 		}
 		elem.Source = int8(b[i])
 		i++
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Synonyms", j)
 		}
 	}
+
 	if i < 0 || len(b)-i < 1 {
 		return d.ShortRun(b, i, "ConfigType:1")
 	}
 	m.ConfigType = int8(b[i])
 	i++
+
 	i = d.CompactNullString(b, i, &m.Documentation, "Documentation")
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -25,15 +25,17 @@ import (
 // [NewDescribeDelegationTokenRequest].
 //
 //	field   versions  wire type
-//	Owners  1+        []DescribeDelegationTokenOwner, nullable
+//	Owners  1+        []DescribeDelegationTokenRequestOwner, nullable
 type DescribeDelegationTokenRequest struct {
 	// Principals whose tokens are returned: tokens that they own, requested or
 	// may renew. Null returns all tokens; an empty list returns none.
 	//
+	// Replace the default with the elements that you need, or with nil.
+	//
 	// Can be null, default empty.
 	Owners []DescribeDelegationTokenRequestOwner
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeDelegationTokenRequestOwner is an element of
@@ -49,7 +51,7 @@ type DescribeDelegationTokenRequestOwner struct {
 	// Name of this principal within that kind.
 	PrincipalName string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeDelegationTokenRequest returns a DescribeDelegationTokenRequest
@@ -84,6 +86,12 @@ func (m *DescribeDelegationTokenRequest) SetDefaults() {
 	}
 }
 
+// NewResponse returns the response to this request: a
+// DescribeDelegationTokenResponse with all fields set to their defaults.
+func (*DescribeDelegationTokenRequest) NewResponse() *DescribeDelegationTokenResponse {
+	return NewDescribeDelegationTokenResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeDelegationTokenRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 1 || version > 3 {
@@ -104,7 +112,7 @@ func (m *DescribeDelegationTokenRequest) Decode(src []byte, version int16) error
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeDelegationTokenRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&describeDelegationTokenRequestInfo, version, m == nil)
@@ -127,8 +135,9 @@ func (m *DescribeDelegationTokenRequestOwner) SetDefaults() {
 	*m = DescribeDelegationTokenRequestOwner{}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeDelegationTokenRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = codec.AppendClassicLen(b, codec.NullableLen(m.Owners))
 		for j, list := 0, m.Owners; j < len(list); j++ {
 			elem := &list[j]
@@ -141,11 +150,14 @@ func (m *DescribeDelegationTokenRequest) encode(e *codec.Encoder, b []byte, vers
 				return e.InElement(b, "Owners", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.Owners))
 	for j, list := 0, m.Owners; j < len(list); j++ {
 		elem := &list[j]
@@ -156,12 +168,15 @@ func (m *DescribeDelegationTokenRequest) encode(e *codec.Encoder, b []byte, vers
 			return e.InElement(b, "Owners", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "Owners")
+	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "Owners") // 3 is a lower bound on an element's size
 	if n < 0 {
 		m.Owners = nil
 	} else {
@@ -170,7 +185,7 @@ func (m *DescribeDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i in
 		}
 		m.Owners = m.Owners[:n]
 	}
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		for j, list := 0, m.Owners; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.PrincipalType, "PrincipalType")
@@ -186,11 +201,12 @@ func (m *DescribeDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i in
 			i = d.CompactString(b, i, &elem.PrincipalType, "PrincipalType")
 			i = d.CompactString(b, i, &elem.PrincipalName, "PrincipalName")
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Owners", j)
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

@@ -27,7 +27,7 @@ import (
 //
 //	field           versions  wire type
 //	ErrorCode       1+        int16
-//	Tokens          1+        []DescribedDelegationToken
+//	Tokens          1+        []DescribeDelegationTokenResponseDescribedDelegationToken
 //	ThrottleTimeMs  1+        int32
 type DescribeDelegationTokenResponse struct {
 	// Error code for the request as a whole, DELEGATION_TOKEN_AUTH_DISABLED
@@ -41,7 +41,7 @@ type DescribeDelegationTokenResponse struct {
 	// was exceeded.
 	ThrottleTimeMs int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeDelegationTokenResponseDescribedDelegationToken is an element of
@@ -57,7 +57,7 @@ type DescribeDelegationTokenResponse struct {
 //	MaxTimestamp                 1+        int64
 //	TokenId                      1+        string
 //	Hmac                         1+        bytes
-//	Renewers                     1+        []DescribedDelegationTokenRenewer
+//	Renewers                     1+        []DescribeDelegationTokenResponseDescribedDelegationTokenRenewer
 type DescribeDelegationTokenResponseDescribedDelegationToken struct {
 	// Kind of the principal who owns the token, such as User.
 	PrincipalType string
@@ -96,7 +96,7 @@ type DescribeDelegationTokenResponseDescribedDelegationToken struct {
 	// Principals who may renew the token although they do not own it.
 	Renewers []DescribeDelegationTokenResponseDescribedDelegationTokenRenewer
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeDelegationTokenResponseDescribedDelegationTokenRenewer is an element
@@ -112,7 +112,7 @@ type DescribeDelegationTokenResponseDescribedDelegationTokenRenewer struct {
 	// Name of the renewer within that kind.
 	PrincipalName string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeDelegationTokenResponse returns a DescribeDelegationTokenResponse
@@ -169,7 +169,7 @@ func (m *DescribeDelegationTokenResponse) Decode(src []byte, version int16) erro
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeDelegationTokenResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&describeDelegationTokenResponseInfo, version, m == nil)
@@ -205,48 +205,59 @@ func (m *DescribeDelegationTokenResponseDescribedDelegationTokenRenewer) SetDefa
 	*m = DescribeDelegationTokenResponseDescribedDelegationTokenRenewer{}
 }
 
-// describeDelegationTokenResponseSlabs batches the allocations of nested slices.
+// describeDelegationTokenResponseSlabs batches the allocations of nested
+// slices. See [codec.Slab].
 type describeDelegationTokenResponseSlabs struct {
 	describeDelegationTokenResponseDescribedDelegationTokenRenewerList codec.Slab[DescribeDelegationTokenResponseDescribedDelegationTokenRenewer]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeDelegationTokenResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+
 		b = codec.AppendClassicLen(b, len(m.Tokens))
 		for j := range m.Tokens {
 			if b = m.Tokens[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Tokens", j)
 			}
 		}
+
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+
 	b = codec.AppendCompactLen(b, len(m.Tokens))
 	for j := range m.Tokens {
 		if b = m.Tokens[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Tokens", j)
 		}
 	}
+
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeDelegationTokenResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeDelegationTokenResponseSlabs) int {
 	form := codec.FormOf(version >= 2)
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-	n, i := d.ArrayLen(b, i, form, 30, "Tokens")
+
+	n, i := d.ArrayLen(b, i, form, 30, "Tokens") // 30 is a lower bound on an element's size
 	if n > cap(m.Tokens) || m.Tokens == nil {
 		m.Tokens = codec.MakeOuter[DescribeDelegationTokenResponseDescribedDelegationToken](n, &slabs.describeDelegationTokenResponseDescribedDelegationTokenRenewerList)
 	} else if n > len(m.Tokens) {
-		clear(m.Tokens[len(m.Tokens):n])
+		clear(m.Tokens[len(m.Tokens):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Tokens = m.Tokens[:n]
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		for j := range m.Tokens {
 			if i = m.Tokens[j].decodeClassic(d, b, i, version, slabs, len(m.Tokens)-j); i < 0 {
 				return d.InElement(i, "Tokens", j)
@@ -259,10 +270,12 @@ func (m *DescribeDelegationTokenResponse) decode(d *codec.Decoder, b []byte, i i
 			}
 		}
 	}
+
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 2.
 func (m *DescribeDelegationTokenResponseDescribedDelegationToken) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.PrincipalType), "PrincipalType"), m.PrincipalType...)
 	b = append(e.ClassicStringLen(b, len(m.PrincipalName), "PrincipalName"), m.PrincipalName...)
@@ -272,14 +285,17 @@ func (m *DescribeDelegationTokenResponseDescribedDelegationToken) encodeClassic(
 	if m.TokenRequesterPrincipalName != "" {
 		return e.NotInVersion("TokenRequesterPrincipalName")
 	}
+
 	b = codec.Extend(b, 24)
 	p := b[len(b)-24:]
 	binary.BigEndian.PutUint64(p, uint64(m.IssueTimestamp))
 	binary.BigEndian.PutUint64(p[8:], uint64(m.ExpiryTimestamp))
 	binary.BigEndian.PutUint64(p[16:], uint64(m.MaxTimestamp))
+
 	b = append(e.ClassicStringLen(b, len(m.TokenId), "TokenId"), m.TokenId...)
 	b = codec.AppendClassicLen(b, len(m.Hmac))
 	b = e.Content(b, m.Hmac)
+
 	b = codec.AppendClassicLen(b, len(m.Renewers))
 	if e.Failed() {
 		return b
@@ -295,17 +311,20 @@ func (m *DescribeDelegationTokenResponseDescribedDelegationToken) encodeClassic(
 			return e.InElement(b, "Renewers", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *DescribeDelegationTokenResponseDescribedDelegationToken) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeDelegationTokenResponseSlabs, groups int) int {
+// decodeClassic is for versions before 2.
+func (m *DescribeDelegationTokenResponseDescribedDelegationToken) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeDelegationTokenResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.PrincipalType, "PrincipalType")
 	i = d.ClassicString(b, i, &m.PrincipalName, "PrincipalName")
 	m.TokenRequesterPrincipalType = ""
 	m.TokenRequesterPrincipalName = ""
+
 	if i < 0 || len(b)-i < 24 {
 		return d.ShortRun(b, i, "IssueTimestamp:8 ExpiryTimestamp:8 MaxTimestamp:8")
 	}
@@ -314,11 +333,13 @@ func (m *DescribeDelegationTokenResponseDescribedDelegationToken) decodeClassic(
 	m.ExpiryTimestamp = int64(binary.BigEndian.Uint64(p[8:]))
 	m.MaxTimestamp = int64(binary.BigEndian.Uint64(p[16:]))
 	i += 24
+
 	i = d.ClassicString(b, i, &m.TokenId, "TokenId")
 	i = d.ClassicBytes(b, i, codec.Classic, &m.Hmac, "Hmac")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Renewers")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Renewers") // 4 is a lower bound on an element's size
 	if n > cap(m.Renewers) || m.Renewers == nil {
-		m.Renewers = slabs.describeDelegationTokenResponseDescribedDelegationTokenRenewerList.Make(n, groups, (len(b)-i)/4)
+		m.Renewers = slabs.describeDelegationTokenResponseDescribedDelegationTokenRenewerList.Make(n, remaining, (len(b)-i)/4)
 	}
 	m.Renewers = m.Renewers[:n]
 	for j, list := 0, m.Renewers; j < len(list); j++ {
@@ -330,10 +351,12 @@ func (m *DescribeDelegationTokenResponseDescribedDelegationToken) decodeClassic(
 			return d.InElement(i, "Renewers", j)
 		}
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 2 and later.
 func (m *DescribeDelegationTokenResponseDescribedDelegationToken) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.PrincipalType), "PrincipalType"), m.PrincipalType...)
 	b = append(e.CompactStringLen(b, len(m.PrincipalName), "PrincipalName"), m.PrincipalName...)
@@ -348,14 +371,17 @@ func (m *DescribeDelegationTokenResponseDescribedDelegationToken) encodeFlexible
 			return e.NotInVersion("TokenRequesterPrincipalName")
 		}
 	}
+
 	b = codec.Extend(b, 24)
 	p := b[len(b)-24:]
 	binary.BigEndian.PutUint64(p, uint64(m.IssueTimestamp))
 	binary.BigEndian.PutUint64(p[8:], uint64(m.ExpiryTimestamp))
 	binary.BigEndian.PutUint64(p[16:], uint64(m.MaxTimestamp))
+
 	b = append(e.CompactStringLen(b, len(m.TokenId), "TokenId"), m.TokenId...)
 	b = codec.AppendCompactLen(b, len(m.Hmac))
 	b = e.Content(b, m.Hmac)
+
 	b = codec.AppendCompactLen(b, len(m.Renewers))
 	if e.Failed() {
 		return b
@@ -369,10 +395,12 @@ func (m *DescribeDelegationTokenResponseDescribedDelegationToken) encodeFlexible
 			return e.InElement(b, "Renewers", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DescribeDelegationTokenResponseDescribedDelegationToken) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeDelegationTokenResponseSlabs, groups int) int {
+// decodeFlexible is for version 2 and later.
+func (m *DescribeDelegationTokenResponseDescribedDelegationToken) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeDelegationTokenResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.PrincipalType, "PrincipalType")
 	i = d.CompactString(b, i, &m.PrincipalName, "PrincipalName")
 	if version >= 3 {
@@ -382,6 +410,7 @@ func (m *DescribeDelegationTokenResponseDescribedDelegationToken) decodeFlexible
 		m.TokenRequesterPrincipalType = ""
 		m.TokenRequesterPrincipalName = ""
 	}
+
 	if i < 0 || len(b)-i < 24 {
 		return d.ShortRun(b, i, "IssueTimestamp:8 ExpiryTimestamp:8 MaxTimestamp:8")
 	}
@@ -390,11 +419,13 @@ func (m *DescribeDelegationTokenResponseDescribedDelegationToken) decodeFlexible
 	m.ExpiryTimestamp = int64(binary.BigEndian.Uint64(p[8:]))
 	m.MaxTimestamp = int64(binary.BigEndian.Uint64(p[16:]))
 	i += 24
+
 	i = d.CompactString(b, i, &m.TokenId, "TokenId")
 	i = d.CompactBytes(b, i, codec.Compact, &m.Hmac, "Hmac")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Renewers")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Renewers") // 3 is a lower bound on an element's size
 	if n > cap(m.Renewers) || m.Renewers == nil {
-		m.Renewers = slabs.describeDelegationTokenResponseDescribedDelegationTokenRenewerList.Make(n, groups, (len(b)-i)/3)
+		m.Renewers = slabs.describeDelegationTokenResponseDescribedDelegationTokenRenewerList.Make(n, remaining, (len(b)-i)/3)
 	}
 	m.Renewers = m.Renewers[:n]
 	for j, list := 0, m.Renewers; j < len(list); j++ {
@@ -402,10 +433,11 @@ func (m *DescribeDelegationTokenResponseDescribedDelegationToken) decodeFlexible
 		i = d.CompactString(b, i, &elem.PrincipalType, "PrincipalType")
 		i = d.CompactString(b, i, &elem.PrincipalName, "PrincipalName")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Renewers", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

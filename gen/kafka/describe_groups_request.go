@@ -36,7 +36,7 @@ type DescribeGroupsRequest struct {
 	// Versions 3+.
 	IncludeAuthorizedOperations bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeGroupsRequest returns a DescribeGroupsRequest with all fields set
@@ -60,6 +60,12 @@ func (*DescribeGroupsRequest) Info() kwire.Info { return describeGroupsRequestIn
 // SetDefaults sets all fields to their defaults.
 func (m *DescribeGroupsRequest) SetDefaults() { *m = DescribeGroupsRequest{} }
 
+// NewResponse returns the response to this request: a DescribeGroupsResponse
+// with all fields set to their defaults.
+func (*DescribeGroupsRequest) NewResponse() *DescribeGroupsResponse {
+	return NewDescribeGroupsResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeGroupsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 6 {
@@ -80,7 +86,7 @@ func (m *DescribeGroupsRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeGroupsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&describeGroupsRequestInfo, version, m == nil)
@@ -92,8 +98,9 @@ func (m *DescribeGroupsRequest) DecodeWith(src []byte, version int16, flags kwir
 	return d.End(src, i, &describeGroupsRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeGroupsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 4 {
+	if version <= 4 { // not flexible
 		b = e.Strings(b, codec.Classic, m.Groups, "Groups")
 		if version >= 3 {
 			b = append(b, codec.BoolByte(m.IncludeAuthorizedOperations))
@@ -105,11 +112,15 @@ func (m *DescribeGroupsRequest) encode(e *codec.Encoder, b []byte, version int16
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = e.Strings(b, codec.Compact, m.Groups, "Groups")
 	b = append(b, codec.BoolByte(m.IncludeAuthorizedOperations))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeGroupsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 5)
 	i = d.Strings(b, i, form, &m.Groups, nil, 1, "Groups")

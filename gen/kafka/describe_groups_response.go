@@ -32,18 +32,18 @@ import (
 //
 //	field           versions  wire type
 //	ThrottleTimeMs  1+        int32
-//	Groups          0+        []DescribedGroup
+//	Groups          0+        []DescribeGroupsResponseDescribedGroup
 type DescribeGroupsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
 	//
-	// Versions 1+ (omitted in others).
+	// Versions 1+ (silently omitted in others).
 	ThrottleTimeMs int32
 
 	// Description of each group, one entry per requested group.
 	Groups []DescribeGroupsResponseDescribedGroup
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeGroupsResponseDescribedGroup is an element of
@@ -60,7 +60,7 @@ type DescribeGroupsResponse struct {
 //	GroupState            0+        string
 //	ProtocolType          0+        string
 //	ProtocolData          0+        string
-//	Members               0+        []DescribedGroupMember
+//	Members               0+        []DescribeGroupsResponseDescribedGroupMember
 //	AuthorizedOperations  3+        int32
 type DescribeGroupsResponseDescribedGroup struct {
 	// Error code for this group; 0 means success.
@@ -98,7 +98,7 @@ type DescribeGroupsResponseDescribedGroup struct {
 	// Versions 3+, default -2147483648.
 	AuthorizedOperations int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeGroupsResponseDescribedGroupMember is an element of
@@ -118,7 +118,7 @@ type DescribeGroupsResponseDescribedGroupMember struct {
 	// Name that the operator gave to a static member (group.instance.id,
 	// KIP-345); null for a dynamic member.
 	//
-	// Versions 4+ (omitted in others), can be null, default null.
+	// Versions 4+ (silently omitted in others), can be null, default null.
 	GroupInstanceId kwire.NullString
 
 	// Client ID that the member stated when it last joined (client.id).
@@ -135,7 +135,7 @@ type DescribeGroupsResponseDescribedGroupMember struct {
 	// the group is not Stable, it is empty or from the previous generation.
 	MemberAssignment []byte
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeGroupsResponse returns a DescribeGroupsResponse with all fields
@@ -190,7 +190,7 @@ func (m *DescribeGroupsResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeGroupsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&describeGroupsResponseInfo, version, m == nil)
@@ -229,37 +229,47 @@ func (m *DescribeGroupsResponseDescribedGroupMember) SetDefaults() {
 	*m = DescribeGroupsResponseDescribedGroupMember{}
 }
 
-// describeGroupsResponseSlabs batches the allocations of nested slices.
+// describeGroupsResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type describeGroupsResponseSlabs struct {
 	describeGroupsResponseDescribedGroupMemberList codec.Slab[DescribeGroupsResponseDescribedGroupMember]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeGroupsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 4 {
+	if version <= 4 { // not flexible
 		if version >= 1 {
 			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 		}
+
 		b = codec.AppendClassicLen(b, len(m.Groups))
 		for j := range m.Groups {
 			if b = m.Groups[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Groups", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.Groups))
 	for j := range m.Groups {
 		if b = m.Groups[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Groups", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeGroupsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeGroupsResponseSlabs) int {
 	form := codec.FormOf(version >= 5)
 	if version >= 1 {
@@ -267,14 +277,15 @@ func (m *DescribeGroupsResponse) decode(d *codec.Decoder, b []byte, i int, versi
 	} else {
 		m.ThrottleTimeMs = 0
 	}
-	n, i := d.ArrayLen(b, i, form, 12, "Groups")
+
+	n, i := d.ArrayLen(b, i, form, 12, "Groups") // 12 is a lower bound on an element's size
 	if n > cap(m.Groups) || m.Groups == nil {
 		m.Groups = codec.MakeOuter[DescribeGroupsResponseDescribedGroup](n, &slabs.describeGroupsResponseDescribedGroupMemberList)
 	} else if n > len(m.Groups) {
-		clear(m.Groups[len(m.Groups):n])
+		clear(m.Groups[len(m.Groups):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Groups = m.Groups[:n]
-	if version <= 4 {
+	if version <= 4 { // not flexible
 		for j := range m.Groups {
 			if i = m.Groups[j].decodeClassic(d, b, i, version, slabs, len(m.Groups)-j); i < 0 {
 				return d.InElement(i, "Groups", j)
@@ -287,9 +298,11 @@ func (m *DescribeGroupsResponse) decode(d *codec.Decoder, b []byte, i int, versi
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 5.
 func (m *DescribeGroupsResponseDescribedGroup) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	if m.ErrorMessage.Valid {
@@ -299,6 +312,7 @@ func (m *DescribeGroupsResponseDescribedGroup) encodeClassic(e *codec.Encoder, b
 	b = append(e.ClassicStringLen(b, len(m.GroupState), "GroupState"), m.GroupState...)
 	b = append(e.ClassicStringLen(b, len(m.ProtocolType), "ProtocolType"), m.ProtocolType...)
 	b = append(e.ClassicStringLen(b, len(m.ProtocolData), "ProtocolData"), m.ProtocolData...)
+
 	b = codec.AppendClassicLen(b, len(m.Members))
 	if e.Failed() {
 		return b
@@ -322,6 +336,7 @@ func (m *DescribeGroupsResponseDescribedGroup) encodeClassic(e *codec.Encoder, b
 			return e.InElement(b, "Members", j)
 		}
 	}
+
 	if version >= 3 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.AuthorizedOperations))
 	} else if m.AuthorizedOperations != -2147483648 {
@@ -333,20 +348,23 @@ func (m *DescribeGroupsResponseDescribedGroup) encodeClassic(e *codec.Encoder, b
 	return b
 }
 
-func (m *DescribeGroupsResponseDescribedGroup) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeGroupsResponseSlabs, groups int) int {
+// decodeClassic is for versions before 5.
+func (m *DescribeGroupsResponseDescribedGroup) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeGroupsResponseSlabs, remaining int) int {
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 	i += 2
+
 	m.ErrorMessage = kwire.NullString{}
 	i = d.ClassicString(b, i, &m.GroupId, "GroupId")
 	i = d.ClassicString(b, i, &m.GroupState, "GroupState")
 	i = d.ClassicString(b, i, &m.ProtocolType, "ProtocolType")
 	i = d.ClassicString(b, i, &m.ProtocolData, "ProtocolData")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Members")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Members") // 14 is a lower bound on an element's size
 	if n > cap(m.Members) || m.Members == nil {
-		m.Members = slabs.describeGroupsResponseDescribedGroupMemberList.Make(n, groups, (len(b)-i)/14)
+		m.Members = slabs.describeGroupsResponseDescribedGroupMemberList.Make(n, remaining, (len(b)-i)/14)
 	}
 	m.Members = m.Members[:n]
 	for j, list := 0, m.Members; j < len(list); j++ {
@@ -366,6 +384,7 @@ func (m *DescribeGroupsResponseDescribedGroup) decodeClassic(d *codec.Decoder, b
 			return d.InElement(i, "Members", j)
 		}
 	}
+
 	if version >= 3 {
 		if i < 0 || len(b)-i < 4 {
 			return d.ShortRun(b, i, "AuthorizedOperations:4")
@@ -375,10 +394,12 @@ func (m *DescribeGroupsResponseDescribedGroup) decodeClassic(d *codec.Decoder, b
 	} else {
 		m.AuthorizedOperations = -2147483648
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 5 and later.
 func (m *DescribeGroupsResponseDescribedGroup) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	if version >= 6 {
@@ -390,6 +411,7 @@ func (m *DescribeGroupsResponseDescribedGroup) encodeFlexible(e *codec.Encoder, 
 	b = append(e.CompactStringLen(b, len(m.GroupState), "GroupState"), m.GroupState...)
 	b = append(e.CompactStringLen(b, len(m.ProtocolType), "ProtocolType"), m.ProtocolType...)
 	b = append(e.CompactStringLen(b, len(m.ProtocolData), "ProtocolData"), m.ProtocolData...)
+
 	b = codec.AppendCompactLen(b, len(m.Members))
 	if e.Failed() {
 		return b
@@ -409,16 +431,19 @@ func (m *DescribeGroupsResponseDescribedGroup) encodeFlexible(e *codec.Encoder, 
 			return e.InElement(b, "Members", j)
 		}
 	}
+
 	b = binary.BigEndian.AppendUint32(b, uint32(m.AuthorizedOperations))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DescribeGroupsResponseDescribedGroup) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeGroupsResponseSlabs, groups int) int {
+// decodeFlexible is for version 5 and later.
+func (m *DescribeGroupsResponseDescribedGroup) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeGroupsResponseSlabs, remaining int) int {
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 	i += 2
+
 	if version >= 6 {
 		i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 	} else {
@@ -428,9 +453,10 @@ func (m *DescribeGroupsResponseDescribedGroup) decodeFlexible(d *codec.Decoder, 
 	i = d.CompactString(b, i, &m.GroupState, "GroupState")
 	i = d.CompactString(b, i, &m.ProtocolType, "ProtocolType")
 	i = d.CompactString(b, i, &m.ProtocolData, "ProtocolData")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Members")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Members") // 7 is a lower bound on an element's size
 	if n > cap(m.Members) || m.Members == nil {
-		m.Members = slabs.describeGroupsResponseDescribedGroupMemberList.Make(n, groups, (len(b)-i)/7)
+		m.Members = slabs.describeGroupsResponseDescribedGroupMemberList.Make(n, remaining, (len(b)-i)/7)
 	}
 	m.Members = m.Members[:n]
 	for j, list := 0, m.Members; j < len(list); j++ {
@@ -442,15 +468,17 @@ func (m *DescribeGroupsResponseDescribedGroup) decodeFlexible(d *codec.Decoder, 
 		i = d.CompactBytes(b, i, codec.Compact, &elem.MemberMetadata, "MemberMetadata")
 		i = d.CompactBytes(b, i, codec.Compact, &elem.MemberAssignment, "MemberAssignment")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Members", j)
 		}
 	}
+
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "AuthorizedOperations:4")
 	}
 	m.AuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

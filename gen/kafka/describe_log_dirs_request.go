@@ -25,15 +25,18 @@ import (
 // [NewDescribeLogDirsRequest].
 //
 //	field   versions  wire type
-//	Topics  1+        []DescribableLogDirTopic, nullable
+//	Topics  1+        []DescribeLogDirsRequestDescribableLogDirTopic, nullable
 type DescribeLogDirsRequest struct {
 	// Partitions to report on, grouped by topic; null means all that the broker
 	// has.
 	//
+	// An empty array silently selects nothing. Replace the default with the
+	// elements that you need, or with nil.
+	//
 	// Can be null, default empty.
 	Topics []DescribeLogDirsRequestDescribableLogDirTopic
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeLogDirsRequestDescribableLogDirTopic is an element of
@@ -49,9 +52,11 @@ type DescribeLogDirsRequestDescribableLogDirTopic struct {
 	Topic string
 
 	// Numbers of the partitions to report on within the topic.
+	//
+	// The default silently selects no partition. List each one that you need.
 	Partitions []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeLogDirsRequest returns a DescribeLogDirsRequest with all fields
@@ -86,6 +91,23 @@ func (m *DescribeLogDirsRequest) SetDefaults() {
 	}
 }
 
+// FindTopic returns the first element of Topics with the given key, or nil if
+// there is none. It uses linear search.
+func (m *DescribeLogDirsRequest) FindTopic(topic string) *DescribeLogDirsRequestDescribableLogDirTopic {
+	for i := range m.Topics {
+		if e := &m.Topics[i]; e.Topic == topic {
+			return e
+		}
+	}
+	return nil
+}
+
+// NewResponse returns the response to this request: a DescribeLogDirsResponse
+// with all fields set to their defaults.
+func (*DescribeLogDirsRequest) NewResponse() *DescribeLogDirsResponse {
+	return NewDescribeLogDirsResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeLogDirsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 1 || version > 5 {
@@ -106,7 +128,7 @@ func (m *DescribeLogDirsRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeLogDirsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 5 {
 		return codec.Unsupported(&describeLogDirsRequestInfo, version, m == nil)
@@ -131,13 +153,15 @@ func (m *DescribeLogDirsRequestDescribableLogDirTopic) SetDefaults() {
 	*m = DescribeLogDirsRequestDescribableLogDirTopic{}
 }
 
-// describeLogDirsRequestSlabs batches the allocations of nested slices.
+// describeLogDirsRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type describeLogDirsRequestSlabs struct {
 	int32s codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeLogDirsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = codec.AppendClassicLen(b, codec.NullableLen(m.Topics))
 		for j, list := 0, m.Topics; j < len(list); j++ {
 			elem := &list[j]
@@ -150,11 +174,14 @@ func (m *DescribeLogDirsRequest) encode(e *codec.Encoder, b []byte, version int1
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.Topics))
 	for j, list := 0, m.Topics; j < len(list); j++ {
 		elem := &list[j]
@@ -165,12 +192,15 @@ func (m *DescribeLogDirsRequest) encode(e *codec.Encoder, b []byte, version int1
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeLogDirsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsRequestSlabs) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "Topics")
+	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "Topics") // 3 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n < 0 {
 		m.Topics = nil
@@ -178,11 +208,11 @@ func (m *DescribeLogDirsRequest) decode(d *codec.Decoder, b []byte, i int, versi
 		if n > cap(m.Topics) || m.Topics == nil {
 			m.Topics = make([]DescribeLogDirsRequestDescribableLogDirTopic, n)
 		} else if n > len(m.Topics) {
-			clear(m.Topics[len(m.Topics):n])
+			clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.Topics = m.Topics[:n]
 	}
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		for j, list := 0, m.Topics; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.Topic, "Topic")
@@ -198,11 +228,12 @@ func (m *DescribeLogDirsRequest) decode(d *codec.Decoder, b []byte, i int, versi
 			i = d.CompactString(b, i, &elem.Topic, "Topic")
 			i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.Topics)-j, "Partitions")
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Topics", j)
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

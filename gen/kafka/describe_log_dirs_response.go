@@ -33,7 +33,7 @@ import (
 //	field           versions  wire type
 //	ThrottleTimeMs  1+        int32
 //	ErrorCode       3+        int16
-//	Results         1+        []DescribeLogDirsResult
+//	Results         1+        []DescribeLogDirsResponseResult
 type DescribeLogDirsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -43,14 +43,14 @@ type DescribeLogDirsResponse struct {
 	// version 2, an empty Results means that the request was rejected
 	// (KIP-784).
 	//
-	// Versions 3+ (omitted in others).
+	// Versions 3+ (silently omitted in others).
 	ErrorCode kerror.Code
 
 	// Log directories of the broker, all those in its configuration; empty when
 	// the request is rejected.
 	Results []DescribeLogDirsResponseResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeLogDirsResponseResult is an element of
@@ -63,7 +63,7 @@ type DescribeLogDirsResponse struct {
 //	field        versions  wire type
 //	ErrorCode    1+        int16
 //	LogDir       1+        string
-//	Topics       1+        []DescribeLogDirsTopic
+//	Topics       1+        []DescribeLogDirsResponseTopic
 //	TotalBytes   4+        int64
 //	UsableBytes  4+        int64
 //	IsCordoned   5+        bool
@@ -82,22 +82,22 @@ type DescribeLogDirsResponseResult struct {
 	// Size in bytes of the volume that the directory is on, not including
 	// remote storage (KIP-827); -1 when unknown.
 	//
-	// Versions 4+ (omitted in others), default -1.
+	// Versions 4+ (silently omitted in others), default -1.
 	TotalBytes int64
 
 	// Free space in bytes that the broker can use on that volume, not including
 	// remote storage (KIP-827); -1 when unknown.
 	//
-	// Versions 4+ (omitted in others), default -1.
+	// Versions 4+ (silently omitted in others), default -1.
 	UsableBytes int64
 
 	// True when the directory is closed to new partitions by cordoned.log.dirs
 	// (KIP-1066).
 	//
-	// Versions 5+ (omitted in others).
+	// Versions 5+ (silently omitted in others).
 	IsCordoned bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeLogDirsResponseTopic is an element of
@@ -105,7 +105,7 @@ type DescribeLogDirsResponseResult struct {
 //
 //	field       versions  wire type
 //	Name        1+        string
-//	Partitions  1+        []DescribeLogDirsPartition
+//	Partitions  1+        []DescribeLogDirsResponsePartition
 type DescribeLogDirsResponseTopic struct {
 	// Name of the topic that this entry describes.
 	Name string
@@ -113,7 +113,7 @@ type DescribeLogDirsResponseTopic struct {
 	// Replicas of the topic's partitions in this directory.
 	Partitions []DescribeLogDirsResponsePartition
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeLogDirsResponsePartition is an element of
@@ -140,7 +140,7 @@ type DescribeLogDirsResponsePartition struct {
 	// AlterReplicaLogDirs and then replaces the current one.
 	IsFutureKey bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeLogDirsResponse returns a DescribeLogDirsResponse with all fields
@@ -183,7 +183,7 @@ func (m *DescribeLogDirsResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeLogDirsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 5 {
 		return codec.Unsupported(&describeLogDirsResponseInfo, version, m == nil)
@@ -230,39 +230,49 @@ func NewDescribeLogDirsResponsePartition() *DescribeLogDirsResponsePartition {
 // SetDefaults sets all fields to their defaults.
 func (m *DescribeLogDirsResponsePartition) SetDefaults() { *m = DescribeLogDirsResponsePartition{} }
 
-// describeLogDirsResponseSlabs batches the allocations of nested slices.
+// describeLogDirsResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type describeLogDirsResponseSlabs struct {
 	describeLogDirsResponsePartitionList codec.Slab[DescribeLogDirsResponsePartition]
 	describeLogDirsResponseTopicList     codec.Slab[DescribeLogDirsResponseTopic]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeLogDirsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 		b = codec.AppendClassicLen(b, len(m.Results))
 		for j := range m.Results {
 			if b = m.Results[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Results", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 	if version >= 3 {
 		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Results))
 	for j := range m.Results {
 		if b = m.Results[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Results", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeLogDirsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsResponseSlabs) int {
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
@@ -271,14 +281,15 @@ func (m *DescribeLogDirsResponse) decode(d *codec.Decoder, b []byte, i int, vers
 	} else {
 		m.ErrorCode = 0
 	}
-	n, i := d.ArrayLen(b, i, form, 5, "Results")
+
+	n, i := d.ArrayLen(b, i, form, 5, "Results") // 5 is a lower bound on an element's size
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = codec.MakeOuter[DescribeLogDirsResponseResult](n, &slabs.describeLogDirsResponseTopicList)
 	} else if n > len(m.Results) {
-		clear(m.Results[len(m.Results):n])
+		clear(m.Results[len(m.Results):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Results = m.Results[:n]
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		for j := range m.Results {
 			if i = m.Results[j].decodeClassic(d, b, i, version, slabs, len(m.Results)-j); i < 0 {
 				return d.InElement(i, "Results", j)
@@ -291,12 +302,15 @@ func (m *DescribeLogDirsResponse) decode(d *codec.Decoder, b []byte, i int, vers
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 2.
 func (m *DescribeLogDirsResponseResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	b = append(e.ClassicStringLen(b, len(m.LogDir), "LogDir"), m.LogDir...)
+
 	b = codec.AppendClassicLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -306,32 +320,37 @@ func (m *DescribeLogDirsResponseResult) encodeClassic(e *codec.Encoder, b []byte
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *DescribeLogDirsResponseResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsResponseSlabs, groups int) int {
+// decodeClassic is for versions before 2.
+func (m *DescribeLogDirsResponseResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsResponseSlabs, remaining int) int {
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 	i += 2
+
 	i = d.ClassicString(b, i, &m.LogDir, "LogDir")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics") // 6 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.describeLogDirsResponseTopicList.Make(n, groups, (len(b)-i)/6)
+		m.Topics = slabs.describeLogDirsResponseTopicList.Make(n, remaining, (len(b)-i)/6)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	topicsLeft := codec.Groups(groups, len(m.Topics))
+	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, topicsLeft-j); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	m.TotalBytes = -1
 	m.UsableBytes = -1
 	m.IsCordoned = false
@@ -339,9 +358,11 @@ func (m *DescribeLogDirsResponseResult) decodeClassic(d *codec.Decoder, b []byte
 	return i
 }
 
+// encodeFlexible is for version 2 and later.
 func (m *DescribeLogDirsResponseResult) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	b = append(e.CompactStringLen(b, len(m.LogDir), "LogDir"), m.LogDir...)
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -351,38 +372,44 @@ func (m *DescribeLogDirsResponseResult) encodeFlexible(e *codec.Encoder, b []byt
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	if version >= 4 {
 		b = codec.Extend(b, 16)
 		p := b[len(b)-16:]
 		binary.BigEndian.PutUint64(p, uint64(m.TotalBytes))
 		binary.BigEndian.PutUint64(p[8:], uint64(m.UsableBytes))
 	}
+
 	if version >= 5 {
 		b = append(b, codec.BoolByte(m.IsCordoned))
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DescribeLogDirsResponseResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsResponseSlabs, groups int) int {
+// decodeFlexible is for version 2 and later.
+func (m *DescribeLogDirsResponseResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsResponseSlabs, remaining int) int {
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 	i += 2
+
 	i = d.CompactString(b, i, &m.LogDir, "LogDir")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.describeLogDirsResponseTopicList.Make(n, groups, (len(b)-i)/3)
+		m.Topics = slabs.describeLogDirsResponseTopicList.Make(n, remaining, (len(b)-i)/3)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	topicsLeft := codec.Groups(groups, len(m.Topics))
+	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, topicsLeft-j); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	if version >= 4 {
 		if i < 0 || len(b)-i < 16 {
 			return d.ShortRun(b, i, "TotalBytes:8 UsableBytes:8")
@@ -395,6 +422,7 @@ func (m *DescribeLogDirsResponseResult) decodeFlexible(d *codec.Decoder, b []byt
 		m.TotalBytes = -1
 		m.UsableBytes = -1
 	}
+
 	if version >= 5 {
 		if i < 0 || len(b)-i < 1 {
 			return d.ShortRun(b, i, "IsCordoned:1")
@@ -404,11 +432,14 @@ func (m *DescribeLogDirsResponseResult) decodeFlexible(d *codec.Decoder, b []byt
 	} else {
 		m.IsCordoned = false
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 2.
 func (m *DescribeLogDirsResponseTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendClassicLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -421,21 +452,25 @@ func (m *DescribeLogDirsResponseTopic) encodeClassic(e *codec.Encoder, b []byte,
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.PartitionSize))
 		binary.BigEndian.PutUint64(p[12:], uint64(elem.OffsetLag))
 		p[20] = codec.BoolByte(elem.IsFutureKey)
+
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *DescribeLogDirsResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsResponseSlabs, groups int) int {
+// decodeClassic is for versions before 2.
+func (m *DescribeLogDirsResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 21, "Partitions")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 21, "Partitions") // 21 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.describeLogDirsResponsePartitionList.Make(n, groups, (len(b)-i)/21)
+		m.Partitions = slabs.describeLogDirsResponsePartitionList.Make(n, remaining, (len(b)-i)/21)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -449,14 +484,18 @@ func (m *DescribeLogDirsResponseTopic) decodeClassic(d *codec.Decoder, b []byte,
 		elem.OffsetLag = int64(binary.BigEndian.Uint64(p[12:]))
 		elem.IsFutureKey = p[20] != 0
 		i += 21
+
 		codec.DropTags(&elem.UnknownTags)
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 2 and later.
 func (m *DescribeLogDirsResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -469,20 +508,24 @@ func (m *DescribeLogDirsResponseTopic) encodeFlexible(e *codec.Encoder, b []byte
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.PartitionSize))
 		binary.BigEndian.PutUint64(p[12:], uint64(elem.OffsetLag))
 		p[20] = codec.BoolByte(elem.IsFutureKey)
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DescribeLogDirsResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsResponseSlabs, groups int) int {
+// decodeFlexible is for version 2 and later.
+func (m *DescribeLogDirsResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 22, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 22, "Partitions") // 22 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.describeLogDirsResponsePartitionList.Make(n, groups, (len(b)-i)/22)
+		m.Partitions = slabs.describeLogDirsResponsePartitionList.Make(n, remaining, (len(b)-i)/22)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -496,11 +539,13 @@ func (m *DescribeLogDirsResponseTopic) decodeFlexible(d *codec.Decoder, b []byte
 		elem.OffsetLag = int64(binary.BigEndian.Uint64(p[12:]))
 		elem.IsFutureKey = p[20] != 0
 		i += 21
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -14,12 +14,12 @@ import (
 // instance to find hanging transactions (KIP-664).
 //
 //	field   versions  wire type
-//	Topics  0+        []TopicRequest
+//	Topics  0+        []DescribeProducersRequestTopicRequest
 type DescribeProducersRequest struct {
 	// Partitions to report on, grouped by topic.
 	Topics []DescribeProducersRequestTopicRequest
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeProducersRequestTopicRequest is an element of
@@ -35,9 +35,11 @@ type DescribeProducersRequestTopicRequest struct {
 	Name string
 
 	// Numbers of the partitions to report on within the topic.
+	//
+	// The default silently selects no partition. List each one that you need.
 	PartitionIndexes []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeProducersRequest returns a DescribeProducersRequest with all
@@ -61,6 +63,23 @@ func (*DescribeProducersRequest) Info() kwire.Info { return describeProducersReq
 // SetDefaults sets all fields to their defaults.
 func (m *DescribeProducersRequest) SetDefaults() { *m = DescribeProducersRequest{} }
 
+// FindTopic returns the first element of Topics with the given key, or nil if
+// there is none. It uses linear search.
+func (m *DescribeProducersRequest) FindTopic(name string) *DescribeProducersRequestTopicRequest {
+	for i := range m.Topics {
+		if e := &m.Topics[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
+// NewResponse returns the response to this request: a
+// DescribeProducersResponse with all fields set to their defaults.
+func (*DescribeProducersRequest) NewResponse() *DescribeProducersResponse {
+	return NewDescribeProducersResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeProducersRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -81,7 +100,7 @@ func (m *DescribeProducersRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeProducersRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&describeProducersRequestInfo, version, m == nil)
@@ -105,11 +124,13 @@ func (m *DescribeProducersRequestTopicRequest) SetDefaults() {
 	*m = DescribeProducersRequestTopicRequest{}
 }
 
-// describeProducersRequestSlabs batches the allocations of nested slices.
+// describeProducersRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type describeProducersRequestSlabs struct {
 	int32s codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeProducersRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j, list := 0, m.Topics; j < len(list); j++ {
@@ -121,16 +142,19 @@ func (m *DescribeProducersRequest) encode(e *codec.Encoder, b []byte, version in
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeProducersRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeProducersRequestSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]DescribeProducersRequestTopicRequest, n)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j, list := 0, m.Topics; j < len(list); j++ {
@@ -138,10 +162,11 @@ func (m *DescribeProducersRequest) decode(d *codec.Decoder, b []byte, i int, ver
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		i = d.CompactInt32s(b, i, &elem.PartitionIndexes, &slabs.int32s, len(m.Topics)-j, "PartitionIndexes")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -18,7 +18,7 @@ import (
 //
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
-//	Topics          0+        []TopicResponse
+//	Topics          0+        []DescribeProducersResponseTopicResponse
 type DescribeProducersResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -27,7 +27,7 @@ type DescribeProducersResponse struct {
 	// Producers found, grouped by topic.
 	Topics []DescribeProducersResponseTopicResponse
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeProducersResponseTopicResponse is an element of
@@ -35,7 +35,7 @@ type DescribeProducersResponse struct {
 //
 //	field       versions  wire type
 //	Name        0+        string
-//	Partitions  0+        []PartitionResponse
+//	Partitions  0+        []DescribeProducersResponsePartitionResponse
 type DescribeProducersResponseTopicResponse struct {
 	// Name of the topic that this entry describes.
 	Name string
@@ -43,7 +43,7 @@ type DescribeProducersResponseTopicResponse struct {
 	// Producers found in each partition of this topic.
 	Partitions []DescribeProducersResponsePartitionResponse
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeProducersResponsePartitionResponse is an element of
@@ -53,7 +53,7 @@ type DescribeProducersResponseTopicResponse struct {
 //	PartitionIndex   0+        int32
 //	ErrorCode        0+        int16
 //	ErrorMessage     0+        string, nullable
-//	ActiveProducers  0+        []ProducerState
+//	ActiveProducers  0+        []DescribeProducersResponseProducerState
 type DescribeProducersResponsePartitionResponse struct {
 	// Partition number within the topic, counted from 0.
 	PartitionIndex int32
@@ -71,7 +71,7 @@ type DescribeProducersResponsePartitionResponse struct {
 	// inactive for a long time are removed.
 	ActiveProducers []DescribeProducersResponseProducerState
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeProducersResponseProducerState is an element of
@@ -118,7 +118,7 @@ type DescribeProducersResponseProducerState struct {
 	// Default -1.
 	CurrentTxnStartOffset int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeProducersResponse returns a DescribeProducersResponse with all
@@ -161,7 +161,7 @@ func (m *DescribeProducersResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeProducersResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&describeProducersResponseInfo, version, m == nil)
@@ -216,30 +216,37 @@ func (m *DescribeProducersResponseProducerState) SetDefaults() {
 	}
 }
 
-// describeProducersResponseSlabs batches the allocations of nested slices.
+// describeProducersResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type describeProducersResponseSlabs struct {
 	describeProducersResponsePartitionResponseList codec.Slab[DescribeProducersResponsePartitionResponse]
 	describeProducersResponseProducerStateList     codec.Slab[DescribeProducersResponseProducerState]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeProducersResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
 		if b = m.Topics[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeProducersResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeProducersResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[DescribeProducersResponseTopicResponse](n, &slabs.describeProducersResponsePartitionResponseList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -247,11 +254,13 @@ func (m *DescribeProducersResponse) decode(d *codec.Decoder, b []byte, i int, ve
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *DescribeProducersResponseTopicResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -261,24 +270,27 @@ func (m *DescribeProducersResponseTopicResponse) encode(e *codec.Encoder, b []by
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DescribeProducersResponseTopicResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeProducersResponseSlabs, groups int) int {
+func (m *DescribeProducersResponseTopicResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeProducersResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "Partitions") // 9 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.describeProducersResponsePartitionResponseList.Make(n, groups, (len(b)-i)/9)
+		m.Partitions = slabs.describeProducersResponsePartitionResponseList.Make(n, remaining, (len(b)-i)/9)
 	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n])
+		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -287,7 +299,9 @@ func (m *DescribeProducersResponsePartitionResponse) encode(e *codec.Encoder, b 
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.PartitionIndex))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
+
 	b = codec.AppendCompactLen(b, len(m.ActiveProducers))
 	if e.Failed() {
 		return b
@@ -302,16 +316,18 @@ func (m *DescribeProducersResponsePartitionResponse) encode(e *codec.Encoder, b 
 		binary.BigEndian.PutUint64(p[16:], uint64(elem.LastTimestamp))
 		binary.BigEndian.PutUint32(p[24:], uint32(elem.CoordinatorEpoch))
 		binary.BigEndian.PutUint64(p[28:], uint64(elem.CurrentTxnStartOffset))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "ActiveProducers", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DescribeProducersResponsePartitionResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeProducersResponseSlabs, groups int) int {
+func (m *DescribeProducersResponsePartitionResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeProducersResponseSlabs, remaining int) int {
 	if len(b)-i < 6 {
 		return d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2")
 	}
@@ -319,10 +335,12 @@ func (m *DescribeProducersResponsePartitionResponse) decode(d *codec.Decoder, b 
 	m.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 	i += 6
+
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 37, "ActiveProducers")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 37, "ActiveProducers") // 37 is a lower bound on an element's size
 	if n > cap(m.ActiveProducers) || m.ActiveProducers == nil {
-		m.ActiveProducers = slabs.describeProducersResponseProducerStateList.Make(n, groups, (len(b)-i)/37)
+		m.ActiveProducers = slabs.describeProducersResponseProducerStateList.Make(n, remaining, (len(b)-i)/37)
 	}
 	m.ActiveProducers = m.ActiveProducers[:n]
 	for j, list := 0, m.ActiveProducers; j < len(list); j++ {
@@ -338,11 +356,13 @@ func (m *DescribeProducersResponsePartitionResponse) decode(d *codec.Decoder, b 
 		elem.CoordinatorEpoch = int32(binary.BigEndian.Uint32(p[24:]))
 		elem.CurrentTxnStartOffset = int64(binary.BigEndian.Uint64(p[28:]))
 		i += 36
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "ActiveProducers", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -18,13 +18,16 @@ import (
 // Versions 1 and 2 change only the response (KIP-836, KIP-853).
 //
 //	field   versions  wire type
-//	Topics  0+        []TopicData
+//	Topics  0+        []DescribeQuorumRequestTopicData
 type DescribeQuorumRequest struct {
 	// Partitions to describe, grouped by topic; only the metadata log,
 	// partition 0 of __cluster_metadata, has a quorum.
+	//
+	// The default silently describes nothing. Add partition 0 of
+	// __cluster_metadata.
 	Topics []DescribeQuorumRequestTopicData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeQuorumRequestTopicData is an element of
@@ -32,7 +35,7 @@ type DescribeQuorumRequest struct {
 //
 //	field       versions  wire type
 //	TopicName   0+        string
-//	Partitions  0+        []PartitionData
+//	Partitions  0+        []DescribeQuorumRequestPartitionData
 type DescribeQuorumRequestTopicData struct {
 	// Name of the topic that this entry describes.
 	TopicName string
@@ -40,7 +43,7 @@ type DescribeQuorumRequestTopicData struct {
 	// Partitions of this topic to describe.
 	Partitions []DescribeQuorumRequestPartitionData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeQuorumRequestPartitionData is an element of
@@ -52,7 +55,7 @@ type DescribeQuorumRequestPartitionData struct {
 	// Partition number within the topic, counted from 0.
 	PartitionIndex int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeQuorumRequest returns a DescribeQuorumRequest with all fields set
@@ -76,6 +79,12 @@ func (*DescribeQuorumRequest) Info() kwire.Info { return describeQuorumRequestIn
 // SetDefaults sets all fields to their defaults.
 func (m *DescribeQuorumRequest) SetDefaults() { *m = DescribeQuorumRequest{} }
 
+// NewResponse returns the response to this request: a DescribeQuorumResponse
+// with all fields set to their defaults.
+func (*DescribeQuorumRequest) NewResponse() *DescribeQuorumResponse {
+	return NewDescribeQuorumResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeQuorumRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 2 {
@@ -96,7 +105,7 @@ func (m *DescribeQuorumRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeQuorumRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&describeQuorumRequestInfo, version, m == nil)
@@ -127,11 +136,13 @@ func NewDescribeQuorumRequestPartitionData() *DescribeQuorumRequestPartitionData
 // SetDefaults sets all fields to their defaults.
 func (m *DescribeQuorumRequestPartitionData) SetDefaults() { *m = DescribeQuorumRequestPartitionData{} }
 
-// describeQuorumRequestSlabs batches the allocations of nested slices.
+// describeQuorumRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type describeQuorumRequestSlabs struct {
 	describeQuorumRequestPartitionDataList codec.Slab[DescribeQuorumRequestPartitionData]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeQuorumRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -139,16 +150,19 @@ func (m *DescribeQuorumRequest) encode(e *codec.Encoder, b []byte, version int16
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeQuorumRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeQuorumRequestSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[DescribeQuorumRequestTopicData](n, &slabs.describeQuorumRequestPartitionDataList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -156,11 +170,13 @@ func (m *DescribeQuorumRequest) decode(d *codec.Decoder, b []byte, i int, versio
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *DescribeQuorumRequestTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -169,19 +185,21 @@ func (m *DescribeQuorumRequestTopicData) encode(e *codec.Encoder, b []byte, vers
 		elem := &list[j]
 		b = binary.BigEndian.AppendUint32(b, uint32(elem.PartitionIndex))
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DescribeQuorumRequestTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeQuorumRequestSlabs, groups int) int {
+func (m *DescribeQuorumRequestTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeQuorumRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Partitions") // 5 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.describeQuorumRequestPartitionDataList.Make(n, groups, (len(b)-i)/5)
+		m.Partitions = slabs.describeQuorumRequestPartitionDataList.Make(n, remaining, (len(b)-i)/5)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -191,11 +209,13 @@ func (m *DescribeQuorumRequestTopicData) decode(d *codec.Decoder, b []byte, i in
 		}
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(b[i:]))
 		i += 4
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

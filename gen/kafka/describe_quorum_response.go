@@ -28,8 +28,8 @@ import (
 //	field         versions  wire type
 //	ErrorCode     0+        int16
 //	ErrorMessage  2+        string, nullable
-//	Topics        0+        []TopicData
-//	Nodes         2+        []Node
+//	Topics        0+        []DescribeQuorumResponseTopicData
+//	Nodes         2+        []DescribeQuorumResponseNode
 type DescribeQuorumResponse struct {
 	// Error code that applies to the request as a whole; 0 means success.
 	ErrorCode kerror.Code
@@ -37,7 +37,7 @@ type DescribeQuorumResponse struct {
 	// Explanation of the error in plain words, for logs and people; null or
 	// empty when there is none.
 	//
-	// Versions 2+ (omitted in others), can be null, default "".
+	// Versions 2+ (silently omitted in others), can be null, default "".
 	ErrorMessage kwire.NullString
 
 	// State of the requested partitions, grouped by topic.
@@ -48,7 +48,7 @@ type DescribeQuorumResponse struct {
 	// Versions 2+.
 	Nodes []DescribeQuorumResponseNode
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeQuorumResponseTopicData is an element of
@@ -56,7 +56,7 @@ type DescribeQuorumResponse struct {
 //
 //	field       versions  wire type
 //	TopicName   0+        string
-//	Partitions  0+        []PartitionData
+//	Partitions  0+        []DescribeQuorumResponsePartitionData
 type DescribeQuorumResponseTopicData struct {
 	// Name of the topic that this entry describes.
 	TopicName string
@@ -64,7 +64,7 @@ type DescribeQuorumResponseTopicData struct {
 	// State of each partition of this topic.
 	Partitions []DescribeQuorumResponsePartitionData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeQuorumResponsePartitionData is an element of
@@ -80,8 +80,8 @@ type DescribeQuorumResponseTopicData struct {
 //	LeaderId        0+        int32
 //	LeaderEpoch     0+        int32
 //	HighWatermark   0+        int64
-//	CurrentVoters   0+        []ReplicaState
-//	Observers       0+        []ReplicaState
+//	CurrentVoters   0+        []DescribeQuorumResponseReplicaState
+//	Observers       0+        []DescribeQuorumResponseReplicaState
 type DescribeQuorumResponsePartitionData struct {
 	// Partition number within the topic, counted from 0.
 	PartitionIndex int32
@@ -93,7 +93,7 @@ type DescribeQuorumResponsePartitionData struct {
 	// Explanation of the error in plain words, for logs and people; null or
 	// empty when there is none.
 	//
-	// Versions 2+ (omitted in others), can be null, default "".
+	// Versions 2+ (silently omitted in others), can be null, default "".
 	ErrorMessage kwire.NullString
 
 	// Node ID of the controller that leads the quorum, the active controller.
@@ -114,14 +114,14 @@ type DescribeQuorumResponsePartitionData struct {
 	// replicas that have fetched within the last minutes.
 	Observers []DescribeQuorumResponseReplicaState
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeQuorumResponseNode is an element of DescribeQuorumResponse.Nodes.
 //
 //	field      versions  wire type
 //	NodeId     2+        int32
-//	Listeners  2+        []Listener
+//	Listeners  2+        []DescribeQuorumResponseListener
 type DescribeQuorumResponseNode struct {
 	// Node ID of the controller, the node.id of its configuration.
 	//
@@ -133,7 +133,7 @@ type DescribeQuorumResponseNode struct {
 	// Versions 2+.
 	Listeners []DescribeQuorumResponseListener
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeQuorumResponseListener is an element of
@@ -159,7 +159,7 @@ type DescribeQuorumResponseListener struct {
 	// Versions 2+.
 	Port uint16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeQuorumResponseReplicaState is an element of
@@ -193,17 +193,17 @@ type DescribeQuorumResponseReplicaState struct {
 	// When the replica last fetched, in milliseconds since 1970 by the leader's
 	// clock (KIP-836); -1 when unknown. The leader's own entry has no meaning.
 	//
-	// Versions 1+ (omitted in others), default -1.
+	// Versions 1+ (silently omitted in others), default -1.
 	LastFetchTimestamp int64
 
 	// When the replica last had the whole log of the leader, in milliseconds
 	// since 1970 by the leader's clock (KIP-836); -1 when unknown. For the
 	// leader itself, it is the current time.
 	//
-	// Versions 1+ (omitted in others), default -1.
+	// Versions 1+ (silently omitted in others), default -1.
 	LastCaughtUpTimestamp int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeQuorumResponse returns a DescribeQuorumResponse with all fields
@@ -234,6 +234,17 @@ func (m *DescribeQuorumResponse) SetDefaults() {
 	}
 }
 
+// FindNode returns the first element of Nodes with the given key, or nil if
+// there is none. It uses linear search.
+func (m *DescribeQuorumResponse) FindNode(nodeId int32) *DescribeQuorumResponseNode {
+	for i := range m.Nodes {
+		if e := &m.Nodes[i]; e.NodeId == nodeId {
+			return e
+		}
+	}
+	return nil
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeQuorumResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 2 {
@@ -254,7 +265,7 @@ func (m *DescribeQuorumResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeQuorumResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&describeQuorumResponseInfo, version, m == nil)
@@ -300,6 +311,17 @@ func NewDescribeQuorumResponseNode() *DescribeQuorumResponseNode {
 // SetDefaults sets all fields to their defaults.
 func (m *DescribeQuorumResponseNode) SetDefaults() { *m = DescribeQuorumResponseNode{} }
 
+// FindListener returns the first element of Listeners with the given key, or
+// nil if there is none. It uses linear search.
+func (m *DescribeQuorumResponseNode) FindListener(name string) *DescribeQuorumResponseListener {
+	for i := range m.Listeners {
+		if e := &m.Listeners[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
 // NewDescribeQuorumResponseListener returns a DescribeQuorumResponseListener
 // with all fields set to their defaults.
 func NewDescribeQuorumResponseListener() *DescribeQuorumResponseListener {
@@ -325,18 +347,21 @@ func (m *DescribeQuorumResponseReplicaState) SetDefaults() {
 	}
 }
 
-// describeQuorumResponseSlabs batches the allocations of nested slices.
+// describeQuorumResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type describeQuorumResponseSlabs struct {
 	describeQuorumResponseListenerList      codec.Slab[DescribeQuorumResponseListener]
 	describeQuorumResponsePartitionDataList codec.Slab[DescribeQuorumResponsePartitionData]
 	describeQuorumResponseReplicaStateList  codec.Slab[DescribeQuorumResponseReplicaState]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeQuorumResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	if version >= 2 {
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -346,6 +371,7 @@ func (m *DescribeQuorumResponse) encode(e *codec.Encoder, b []byte, version int1
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	if version >= 2 {
 		b = codec.AppendCompactLen(b, len(m.Nodes))
 		for j := range m.Nodes {
@@ -356,9 +382,12 @@ func (m *DescribeQuorumResponse) encode(e *codec.Encoder, b []byte, version int1
 	} else if len(m.Nodes) != 0 {
 		return e.NotInVersion("Nodes")
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeQuorumResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeQuorumResponseSlabs) int {
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	if version >= 2 {
@@ -366,11 +395,12 @@ func (m *DescribeQuorumResponse) decode(d *codec.Decoder, b []byte, i int, versi
 	} else {
 		m.ErrorMessage = kwire.StringOf("")
 	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[DescribeQuorumResponseTopicData](n, &slabs.describeQuorumResponsePartitionDataList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -378,12 +408,13 @@ func (m *DescribeQuorumResponse) decode(d *codec.Decoder, b []byte, i int, versi
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	if version >= 2 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Nodes")
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Nodes") // 6 is a lower bound on an element's size
 		if n > cap(m.Nodes) || m.Nodes == nil {
 			m.Nodes = codec.MakeOuter[DescribeQuorumResponseNode](n, &slabs.describeQuorumResponseListenerList)
 		} else if n > len(m.Nodes) {
-			clear(m.Nodes[len(m.Nodes):n])
+			clear(m.Nodes[len(m.Nodes):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.Nodes = m.Nodes[:n]
 		for j := range m.Nodes {
@@ -394,11 +425,13 @@ func (m *DescribeQuorumResponse) decode(d *codec.Decoder, b []byte, i int, versi
 	} else {
 		m.Nodes = nil
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *DescribeQuorumResponseTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -408,24 +441,27 @@ func (m *DescribeQuorumResponseTopicData) encode(e *codec.Encoder, b []byte, ver
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DescribeQuorumResponseTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeQuorumResponseSlabs, groups int) int {
+func (m *DescribeQuorumResponseTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeQuorumResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 25, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 25, "Partitions") // 25 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.describeQuorumResponsePartitionDataList.Make(n, groups, (len(b)-i)/25)
+		m.Partitions = slabs.describeQuorumResponsePartitionDataList.Make(n, remaining, (len(b)-i)/25)
 	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n])
+		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -434,14 +470,17 @@ func (m *DescribeQuorumResponsePartitionData) encode(e *codec.Encoder, b []byte,
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.PartitionIndex))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	if version >= 2 {
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	}
+
 	b = codec.Extend(b, 16)
 	p = b[len(b)-16:]
 	binary.BigEndian.PutUint32(p, uint32(m.LeaderId))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderEpoch))
 	binary.BigEndian.PutUint64(p[8:], uint64(m.HighWatermark))
+
 	b = codec.AppendCompactLen(b, len(m.CurrentVoters))
 	if e.Failed() {
 		return b
@@ -451,16 +490,18 @@ func (m *DescribeQuorumResponsePartitionData) encode(e *codec.Encoder, b []byte,
 			return e.InElement(b, "CurrentVoters", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Observers))
 	for j := range m.Observers {
 		if b = m.Observers[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Observers", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DescribeQuorumResponsePartitionData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeQuorumResponseSlabs, groups int) int {
+func (m *DescribeQuorumResponsePartitionData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeQuorumResponseSlabs, remaining int) int {
 	if len(b)-i < 6 {
 		return d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2")
 	}
@@ -468,11 +509,13 @@ func (m *DescribeQuorumResponsePartitionData) decode(d *codec.Decoder, b []byte,
 	m.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 	i += 6
+
 	if version >= 2 {
 		i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 	} else {
 		m.ErrorMessage = kwire.StringOf("")
 	}
+
 	if i < 0 || len(b)-i < 16 {
 		return d.ShortRun(b, i, "LeaderId:4 LeaderEpoch:4 HighWatermark:8")
 	}
@@ -481,9 +524,10 @@ func (m *DescribeQuorumResponsePartitionData) decode(d *codec.Decoder, b []byte,
 	m.LeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
 	m.HighWatermark = int64(binary.BigEndian.Uint64(p[8:]))
 	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "CurrentVoters")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "CurrentVoters") // 13 is a lower bound on an element's size
 	if n > cap(m.CurrentVoters) || m.CurrentVoters == nil {
-		m.CurrentVoters = slabs.describeQuorumResponseReplicaStateList.Make(n, 2*groups, (len(b)-i)/13)
+		m.CurrentVoters = slabs.describeQuorumResponseReplicaStateList.Make(n, 2*remaining, (len(b)-i)/13)
 	}
 	m.CurrentVoters = m.CurrentVoters[:n]
 	for j := range m.CurrentVoters {
@@ -491,9 +535,10 @@ func (m *DescribeQuorumResponsePartitionData) decode(d *codec.Decoder, b []byte,
 			return d.InElement(i, "CurrentVoters", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 13, "Observers")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 13, "Observers") // 13 is a lower bound on an element's size
 	if n > cap(m.Observers) || m.Observers == nil {
-		m.Observers = slabs.describeQuorumResponseReplicaStateList.Make(n, 2*groups, (len(b)-i)/13)
+		m.Observers = slabs.describeQuorumResponseReplicaStateList.Make(n, 2*remaining, (len(b)-i)/13)
 	}
 	m.Observers = m.Observers[:n]
 	for j := range m.Observers {
@@ -501,11 +546,13 @@ func (m *DescribeQuorumResponsePartitionData) decode(d *codec.Decoder, b []byte,
 			return d.InElement(i, "Observers", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *DescribeQuorumResponseNode) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
+
 	b = codec.AppendCompactLen(b, len(m.Listeners))
 	for j, list := 0, m.Listeners; j < len(list); j++ {
 		elem := &list[j]
@@ -517,35 +564,40 @@ func (m *DescribeQuorumResponseNode) encode(e *codec.Encoder, b []byte, version 
 			return e.InElement(b, "Listeners", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DescribeQuorumResponseNode) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeQuorumResponseSlabs, groups int) int {
+func (m *DescribeQuorumResponseNode) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeQuorumResponseSlabs, remaining int) int {
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "NodeId:4")
 	}
 	m.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Listeners")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Listeners") // 5 is a lower bound on an element's size
 	if n > cap(m.Listeners) || m.Listeners == nil {
-		m.Listeners = slabs.describeQuorumResponseListenerList.Make(n, groups, (len(b)-i)/5)
+		m.Listeners = slabs.describeQuorumResponseListenerList.Make(n, remaining, (len(b)-i)/5)
 	}
 	m.Listeners = m.Listeners[:n]
 	for j, list := 0, m.Listeners; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		i = d.CompactString(b, i, &elem.Host, "Host")
+
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "Port:2"), "Listeners", j)
 		}
 		elem.Port = binary.BigEndian.Uint16(b[i:])
 		i += 2
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Listeners", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -557,12 +609,14 @@ func (m *DescribeQuorumResponseReplicaState) encode(e *codec.Encoder, b []byte, 
 		return e.NotInVersion("ReplicaDirectoryId")
 	}
 	b = binary.BigEndian.AppendUint64(b, uint64(m.LogEndOffset))
+
 	if version >= 1 {
 		b = codec.Extend(b, 16)
 		p := b[len(b)-16:]
 		binary.BigEndian.PutUint64(p, uint64(m.LastFetchTimestamp))
 		binary.BigEndian.PutUint64(p[8:], uint64(m.LastCaughtUpTimestamp))
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -572,6 +626,7 @@ func (m *DescribeQuorumResponseReplicaState) decode(d *codec.Decoder, b []byte, 
 	}
 	m.ReplicaId = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	if version >= 2 {
 		if len(b)-i < 16 {
 			return d.ShortRun(b, i, "ReplicaDirectoryId:16")
@@ -581,11 +636,13 @@ func (m *DescribeQuorumResponseReplicaState) decode(d *codec.Decoder, b []byte, 
 	} else {
 		m.ReplicaDirectoryId = kwire.UUID{}
 	}
+
 	if len(b)-i < 8 {
 		return d.ShortRun(b, i, "LogEndOffset:8")
 	}
 	m.LogEndOffset = int64(binary.BigEndian.Uint64(b[i:]))
 	i += 8
+
 	if version >= 1 {
 		if len(b)-i < 16 {
 			return d.ShortRun(b, i, "LastFetchTimestamp:8 LastCaughtUpTimestamp:8")
@@ -598,5 +655,6 @@ func (m *DescribeQuorumResponseReplicaState) decode(d *codec.Decoder, b []byte, 
 		m.LastFetchTimestamp = -1
 		m.LastCaughtUpTimestamp = -1
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -20,7 +20,7 @@ type DescribeShareGroupOffsetsRequest struct {
 	// Share groups to report on, one entry per group.
 	Groups []DescribeShareGroupOffsetsRequestGroup
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeShareGroupOffsetsRequestGroup is an element of
@@ -39,10 +39,13 @@ type DescribeShareGroupOffsetsRequestGroup struct {
 	// Partitions to report on, grouped by topic; null means all that the group
 	// has a state for.
 	//
+	// An empty array silently selects nothing. Replace the default with the
+	// elements that you need, or with nil.
+	//
 	// Can be null, default empty.
 	Topics []DescribeShareGroupOffsetsRequestTopic
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeShareGroupOffsetsRequestTopic is an element of
@@ -58,7 +61,7 @@ type DescribeShareGroupOffsetsRequestTopic struct {
 	// Numbers of the partitions to report on within the topic.
 	Partitions []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeShareGroupOffsetsRequest returns a
@@ -86,6 +89,12 @@ func (*DescribeShareGroupOffsetsRequest) Info() kwire.Info {
 // SetDefaults sets all fields to their defaults.
 func (m *DescribeShareGroupOffsetsRequest) SetDefaults() { *m = DescribeShareGroupOffsetsRequest{} }
 
+// NewResponse returns the response to this request: a
+// DescribeShareGroupOffsetsResponse with all fields set to their defaults.
+func (*DescribeShareGroupOffsetsRequest) NewResponse() *DescribeShareGroupOffsetsResponse {
+	return NewDescribeShareGroupOffsetsResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeShareGroupOffsetsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 1 {
@@ -106,7 +115,7 @@ func (m *DescribeShareGroupOffsetsRequest) Decode(src []byte, version int16) err
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeShareGroupOffsetsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&describeShareGroupOffsetsRequestInfo, version, m == nil)
@@ -148,12 +157,14 @@ func (m *DescribeShareGroupOffsetsRequestTopic) SetDefaults() {
 	*m = DescribeShareGroupOffsetsRequestTopic{}
 }
 
-// describeShareGroupOffsetsRequestSlabs batches the allocations of nested slices.
+// describeShareGroupOffsetsRequestSlabs batches the allocations of nested
+// slices. See [codec.Slab].
 type describeShareGroupOffsetsRequestSlabs struct {
 	describeShareGroupOffsetsRequestTopicList codec.Slab[DescribeShareGroupOffsetsRequestTopic]
 	int32s                                    codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeShareGroupOffsetsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Groups))
 	for j := range m.Groups {
@@ -161,15 +172,18 @@ func (m *DescribeShareGroupOffsetsRequest) encode(e *codec.Encoder, b []byte, ve
 			return e.InElement(b, "Groups", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeShareGroupOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeShareGroupOffsetsRequestSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Groups")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Groups") // 3 is a lower bound on an element's size
 	if n > cap(m.Groups) || m.Groups == nil {
 		m.Groups = codec.MakeOuter[DescribeShareGroupOffsetsRequestGroup](n, &slabs.describeShareGroupOffsetsRequestTopicList)
 	} else if n > len(m.Groups) {
-		clear(m.Groups[len(m.Groups):n])
+		clear(m.Groups[len(m.Groups):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Groups = m.Groups[:n]
 	for j := range m.Groups {
@@ -177,11 +191,13 @@ func (m *DescribeShareGroupOffsetsRequest) decode(d *codec.Decoder, b []byte, i 
 			return d.InElement(i, "Groups", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *DescribeShareGroupOffsetsRequestGroup) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.Topics))
 	if e.Failed() {
 		return b
@@ -195,32 +211,35 @@ func (m *DescribeShareGroupOffsetsRequestGroup) encode(e *codec.Encoder, b []byt
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DescribeShareGroupOffsetsRequestGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeShareGroupOffsetsRequestSlabs, groups int) int {
+func (m *DescribeShareGroupOffsetsRequestGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeShareGroupOffsetsRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "Topics") // 3 is a lower bound on an element's size
 	if n < 0 {
 		m.Topics = nil
 	} else {
 		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = slabs.describeShareGroupOffsetsRequestTopicList.Make(n, groups, (len(b)-i)/3)
+			m.Topics = slabs.describeShareGroupOffsetsRequestTopicList.Make(n, remaining, (len(b)-i)/3)
 		} else if n > len(m.Topics) {
-			clear(m.Topics[len(m.Topics):n])
+			clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.Topics = m.Topics[:n]
 	}
-	topicsLeft := codec.Groups(groups, len(m.Topics))
+	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j, list := 0, m.Topics; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.TopicName, "TopicName")
 		i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, topicsLeft-j, "Partitions")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -33,7 +33,7 @@ type DescribeShareGroupOffsetsResponse struct {
 	// Progress of each requested share group.
 	Groups []DescribeShareGroupOffsetsResponseGroup
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeShareGroupOffsetsResponseGroup is an element of
@@ -61,7 +61,7 @@ type DescribeShareGroupOffsetsResponseGroup struct {
 	// Can be null, default null.
 	ErrorMessage kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeShareGroupOffsetsResponseTopic is an element of
@@ -81,7 +81,7 @@ type DescribeShareGroupOffsetsResponseTopic struct {
 	// Progress of the group in each partition of this topic.
 	Partitions []DescribeShareGroupOffsetsResponsePartition
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeShareGroupOffsetsResponsePartition is an element of
@@ -111,7 +111,7 @@ type DescribeShareGroupOffsetsResponsePartition struct {
 	// Number of records from StartOffset to the end of the partition whose
 	// delivery is not complete yet (KIP-1226); -1 when unknown.
 	//
-	// Versions 1+ (omitted in others), default -1.
+	// Versions 1+ (silently omitted in others), default -1.
 	Lag int64
 
 	// Error code for this partition only; 0 means success.
@@ -123,7 +123,7 @@ type DescribeShareGroupOffsetsResponsePartition struct {
 	// Can be null, default null.
 	ErrorMessage kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeShareGroupOffsetsResponse returns a
@@ -170,7 +170,7 @@ func (m *DescribeShareGroupOffsetsResponse) Decode(src []byte, version int16) er
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeShareGroupOffsetsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&describeShareGroupOffsetsResponseInfo, version, m == nil)
@@ -223,30 +223,37 @@ func (m *DescribeShareGroupOffsetsResponsePartition) SetDefaults() {
 	}
 }
 
-// describeShareGroupOffsetsResponseSlabs batches the allocations of nested slices.
+// describeShareGroupOffsetsResponseSlabs batches the allocations of nested
+// slices. See [codec.Slab].
 type describeShareGroupOffsetsResponseSlabs struct {
 	describeShareGroupOffsetsResponsePartitionList codec.Slab[DescribeShareGroupOffsetsResponsePartition]
 	describeShareGroupOffsetsResponseTopicList     codec.Slab[DescribeShareGroupOffsetsResponseTopic]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeShareGroupOffsetsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.Groups))
 	for j := range m.Groups {
 		if b = m.Groups[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Groups", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeShareGroupOffsetsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeShareGroupOffsetsResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Groups")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Groups") // 6 is a lower bound on an element's size
 	if n > cap(m.Groups) || m.Groups == nil {
 		m.Groups = codec.MakeOuter[DescribeShareGroupOffsetsResponseGroup](n, &slabs.describeShareGroupOffsetsResponseTopicList)
 	} else if n > len(m.Groups) {
-		clear(m.Groups[len(m.Groups):n])
+		clear(m.Groups[len(m.Groups):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Groups = m.Groups[:n]
 	for j := range m.Groups {
@@ -254,11 +261,13 @@ func (m *DescribeShareGroupOffsetsResponse) decode(d *codec.Decoder, b []byte, i
 			return d.InElement(i, "Groups", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *DescribeShareGroupOffsetsResponseGroup) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -268,31 +277,35 @@ func (m *DescribeShareGroupOffsetsResponseGroup) encode(e *codec.Encoder, b []by
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DescribeShareGroupOffsetsResponseGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeShareGroupOffsetsResponseSlabs, groups int) int {
+func (m *DescribeShareGroupOffsetsResponseGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeShareGroupOffsetsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "Topics") // 19 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.describeShareGroupOffsetsResponseTopicList.Make(n, groups, (len(b)-i)/19)
+		m.Topics = slabs.describeShareGroupOffsetsResponseTopicList.Make(n, remaining, (len(b)-i)/19)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	topicsLeft := codec.Groups(groups, len(m.Topics))
+	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, topicsLeft-j); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 	i += 2
+
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
@@ -300,6 +313,7 @@ func (m *DescribeShareGroupOffsetsResponseGroup) decode(d *codec.Decoder, b []by
 func (m *DescribeShareGroupOffsetsResponseTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
 	b = append(b, m.TopicId[:]...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -311,6 +325,7 @@ func (m *DescribeShareGroupOffsetsResponseTopic) encode(e *codec.Encoder, b []by
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.StartOffset))
 		binary.BigEndian.PutUint32(p[12:], uint32(elem.LeaderEpoch))
+
 		if version >= 1 {
 			b = binary.BigEndian.AppendUint64(b, uint64(elem.Lag))
 		}
@@ -321,19 +336,22 @@ func (m *DescribeShareGroupOffsetsResponseTopic) encode(e *codec.Encoder, b []by
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DescribeShareGroupOffsetsResponseTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeShareGroupOffsetsResponseSlabs, groups int) int {
+func (m *DescribeShareGroupOffsetsResponseTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeShareGroupOffsetsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
+
 	if i < 0 || len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions") // 20 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.describeShareGroupOffsetsResponsePartitionList.Make(n, groups, (len(b)-i)/20)
+		m.Partitions = slabs.describeShareGroupOffsetsResponsePartitionList.Make(n, remaining, (len(b)-i)/20)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -346,6 +364,7 @@ func (m *DescribeShareGroupOffsetsResponseTopic) decode(d *codec.Decoder, b []by
 		elem.StartOffset = int64(binary.BigEndian.Uint64(p[4:]))
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[12:]))
 		i += 16
+
 		if version >= 1 {
 			if len(b)-i < 8 {
 				return d.InElement(d.ShortRun(b, i, "Lag:8"), "Partitions", j)
@@ -355,17 +374,20 @@ func (m *DescribeShareGroupOffsetsResponseTopic) decode(d *codec.Decoder, b []by
 		} else {
 			elem.Lag = -1
 		}
+
 		if len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Partitions", j)
 		}
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 		i += 2
+
 		i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

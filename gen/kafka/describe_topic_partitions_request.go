@@ -19,9 +19,9 @@ import (
 // [NewDescribeTopicPartitionsRequest].
 //
 //	field                   versions  wire type
-//	Topics                  0+        []TopicRequest
+//	Topics                  0+        []DescribeTopicPartitionsRequestTopicRequest
 //	ResponsePartitionLimit  0+        int32
-//	Cursor                  0+        Cursor, nullable
+//	Cursor                  0+        DescribeTopicPartitionsRequestCursor, nullable
 type DescribeTopicPartitionsRequest struct {
 	// Topics to describe; an empty list means all that the client may see.
 	Topics []DescribeTopicPartitionsRequestTopicRequest
@@ -38,7 +38,7 @@ type DescribeTopicPartitionsRequest struct {
 	// Can be null, default null.
 	Cursor *DescribeTopicPartitionsRequestCursor
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeTopicPartitionsRequestTopicRequest is an element of
@@ -50,7 +50,7 @@ type DescribeTopicPartitionsRequestTopicRequest struct {
 	// Name of a topic to describe.
 	Name string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeTopicPartitionsRequestCursor is the type of
@@ -67,7 +67,7 @@ type DescribeTopicPartitionsRequestCursor struct {
 	// Number of the next partition to describe within that topic.
 	PartitionIndex int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeTopicPartitionsRequest returns a DescribeTopicPartitionsRequest
@@ -108,6 +108,12 @@ func (m *DescribeTopicPartitionsRequest) GetCursor() (s DescribeTopicPartitionsR
 	return s
 }
 
+// NewResponse returns the response to this request: a
+// DescribeTopicPartitionsResponse with all fields set to their defaults.
+func (*DescribeTopicPartitionsRequest) NewResponse() *DescribeTopicPartitionsResponse {
+	return NewDescribeTopicPartitionsResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeTopicPartitionsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -128,7 +134,7 @@ func (m *DescribeTopicPartitionsRequest) Decode(src []byte, version int16) error
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeTopicPartitionsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&describeTopicPartitionsRequestInfo, version, m == nil)
@@ -163,6 +169,7 @@ func (m *DescribeTopicPartitionsRequestCursor) SetDefaults() {
 	*m = DescribeTopicPartitionsRequestCursor{}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeTopicPartitionsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j, list := 0, m.Topics; j < len(list); j++ {
@@ -173,18 +180,21 @@ func (m *DescribeTopicPartitionsRequest) encode(e *codec.Encoder, b []byte, vers
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ResponsePartitionLimit))
 	if m.Cursor == nil {
-		b = append(b, 0xff)
-	} else if b = append(b, 1); !e.Failed() {
+		b = append(b, 0xff) // null
+	} else if b = append(b, 1); !e.Failed() { // 1 means not null
 		b = e.InField(m.Cursor.encode(e, b, version), "Cursor")
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeTopicPartitionsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	var present bool
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 2, "Topics") // 2 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]DescribeTopicPartitionsRequestTopicRequest, n)
 	}
@@ -193,11 +203,12 @@ func (m *DescribeTopicPartitionsRequest) decode(d *codec.Decoder, b []byte, i in
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	m.ResponsePartitionLimit, i = d.Int32(b, i, "ResponsePartitionLimit")
 	if present, i = d.Present(b, i, "Cursor"); !present {
 		m.Cursor = nil

@@ -19,7 +19,7 @@ import (
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
 //	Topics          0+        []DescribeTopicPartitionsResponseTopic
-//	NextCursor      0+        Cursor, nullable
+//	NextCursor      0+        DescribeTopicPartitionsResponseCursor, nullable
 type DescribeTopicPartitionsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -34,7 +34,7 @@ type DescribeTopicPartitionsResponse struct {
 	// Can be null, default null.
 	NextCursor *DescribeTopicPartitionsResponseCursor
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeTopicPartitionsResponseTopic is an element of
@@ -76,7 +76,7 @@ type DescribeTopicPartitionsResponseTopic struct {
 	// Default -2147483648.
 	TopicAuthorizedOperations int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeTopicPartitionsResponsePartition is an element of
@@ -139,7 +139,7 @@ type DescribeTopicPartitionsResponsePartition struct {
 	// down or its log directory has failed (KIP-112).
 	OfflineReplicas []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeTopicPartitionsResponseCursor is the type of
@@ -156,7 +156,7 @@ type DescribeTopicPartitionsResponseCursor struct {
 	// Number of the next partition to describe within that topic.
 	PartitionIndex int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeTopicPartitionsResponse returns a DescribeTopicPartitionsResponse
@@ -190,6 +190,17 @@ func (m *DescribeTopicPartitionsResponse) GetNextCursor() (s DescribeTopicPartit
 	return s
 }
 
+// FindTopic returns the first element of Topics with the given key, or nil if
+// there is none. It uses linear search.
+func (m *DescribeTopicPartitionsResponse) FindTopic(name string) *DescribeTopicPartitionsResponseTopic {
+	for i := range m.Topics {
+		if e := &m.Topics[i]; e.Name.Valid && e.Name.Value == name {
+			return e
+		}
+	}
+	return nil
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeTopicPartitionsResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -210,7 +221,7 @@ func (m *DescribeTopicPartitionsResponse) Decode(src []byte, version int16) erro
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeTopicPartitionsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&describeTopicPartitionsResponseInfo, version, m == nil)
@@ -266,36 +277,43 @@ func (m *DescribeTopicPartitionsResponseCursor) SetDefaults() {
 	*m = DescribeTopicPartitionsResponseCursor{}
 }
 
-// describeTopicPartitionsResponseSlabs batches the allocations of nested slices.
+// describeTopicPartitionsResponseSlabs batches the allocations of nested
+// slices. See [codec.Slab].
 type describeTopicPartitionsResponseSlabs struct {
 	describeTopicPartitionsResponsePartitionList codec.Slab[DescribeTopicPartitionsResponsePartition]
 	int32s                                       codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeTopicPartitionsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
 		if b = m.Topics[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	if m.NextCursor == nil {
-		b = append(b, 0xff)
-	} else if b = append(b, 1); !e.Failed() {
+		b = append(b, 0xff) // null
+	} else if b = append(b, 1); !e.Failed() { // 1 means not null
 		b = e.InField(m.NextCursor.encode(e, b, version), "NextCursor")
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeTopicPartitionsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeTopicPartitionsResponseSlabs) int {
 	var present bool
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 26, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 26, "Topics") // 26 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[DescribeTopicPartitionsResponseTopic](n, &slabs.describeTopicPartitionsResponsePartitionList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -303,6 +321,7 @@ func (m *DescribeTopicPartitionsResponse) decode(d *codec.Decoder, b []byte, i i
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	if present, i = d.Present(b, i, "NextCursor"); !present {
 		m.NextCursor = nil
 	} else {
@@ -317,10 +336,12 @@ func (m *DescribeTopicPartitionsResponse) decode(d *codec.Decoder, b []byte, i i
 func (m *DescribeTopicPartitionsResponseTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Name), "Name"), m.Name)
+
 	b = codec.Extend(b, 17)
 	p := b[len(b)-17:]
 	copy(p, m.TopicId[:])
 	p[16] = codec.BoolByte(m.IsInternal)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -333,28 +354,32 @@ func (m *DescribeTopicPartitionsResponseTopic) encode(e *codec.Encoder, b []byte
 		binary.BigEndian.PutUint32(p[2:], uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderId))
 		binary.BigEndian.PutUint32(p[10:], uint32(elem.LeaderEpoch))
+
 		b = codec.AppendCompactInt32s(b, elem.ReplicaNodes)
 		b = codec.AppendCompactInt32s(b, elem.IsrNodes)
 		b = codec.AppendInts(b, codec.Compact|codec.Nullable, elem.EligibleLeaderReplicas)
 		b = codec.AppendInts(b, codec.Compact|codec.Nullable, elem.LastKnownElr)
 		b = codec.AppendCompactInt32s(b, elem.OfflineReplicas)
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	b = binary.BigEndian.AppendUint32(b, uint32(m.TopicAuthorizedOperations))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DescribeTopicPartitionsResponseTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeTopicPartitionsResponseSlabs, groups int) int {
+func (m *DescribeTopicPartitionsResponseTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeTopicPartitionsResponseSlabs, remaining int) int {
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 	i += 2
+
 	i = d.CompactNullString(b, i, &m.Name, "Name")
+
 	if i < 0 || len(b)-i < 17 {
 		return d.ShortRun(b, i, "TopicId:16 IsInternal:1")
 	}
@@ -362,14 +387,15 @@ func (m *DescribeTopicPartitionsResponseTopic) decode(d *codec.Decoder, b []byte
 	m.TopicId = kwire.UUID(p)
 	m.IsInternal = p[16] != 0
 	i += 17
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions") // 20 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.describeTopicPartitionsResponsePartitionList.Make(n, groups, (len(b)-i)/20)
+		m.Partitions = slabs.describeTopicPartitionsResponsePartitionList.Make(n, remaining, (len(b)-i)/20)
 	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n])
+		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 14 {
@@ -381,22 +407,25 @@ func (m *DescribeTopicPartitionsResponseTopic) decode(d *codec.Decoder, b []byte
 		elem.LeaderId = int32(binary.BigEndian.Uint32(p[6:]))
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[10:]))
 		i += 14
+
 		i = d.CompactInt32s(b, i, &elem.ReplicaNodes, &slabs.int32s, 5*(partitionsLeft-j), "ReplicaNodes")
 		i = d.CompactInt32s(b, i, &elem.IsrNodes, &slabs.int32s, 5*(partitionsLeft-j), "IsrNodes")
 		i = codec.Ints(d, b, i, codec.Compact|codec.Nullable, &elem.EligibleLeaderReplicas, &slabs.int32s, 5*(partitionsLeft-j), "EligibleLeaderReplicas")
 		i = codec.Ints(d, b, i, codec.Compact|codec.Nullable, &elem.LastKnownElr, &slabs.int32s, 5*(partitionsLeft-j), "LastKnownElr")
 		i = d.CompactInt32s(b, i, &elem.OfflineReplicas, &slabs.int32s, 5*(partitionsLeft-j), "OfflineReplicas")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "TopicAuthorizedOperations:4")
 	}
 	m.TopicAuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 

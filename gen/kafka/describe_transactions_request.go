@@ -20,7 +20,7 @@ type DescribeTransactionsRequest struct {
 	// coordinator; an empty list finds nothing.
 	TransactionalIds []string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeTransactionsRequest returns a DescribeTransactionsRequest with
@@ -46,6 +46,12 @@ func (*DescribeTransactionsRequest) Info() kwire.Info { return describeTransacti
 // SetDefaults sets all fields to their defaults.
 func (m *DescribeTransactionsRequest) SetDefaults() { *m = DescribeTransactionsRequest{} }
 
+// NewResponse returns the response to this request: a
+// DescribeTransactionsResponse with all fields set to their defaults.
+func (*DescribeTransactionsRequest) NewResponse() *DescribeTransactionsResponse {
+	return NewDescribeTransactionsResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeTransactionsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -66,7 +72,7 @@ func (m *DescribeTransactionsRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeTransactionsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&describeTransactionsRequestInfo, version, m == nil)
@@ -78,11 +84,14 @@ func (m *DescribeTransactionsRequest) DecodeWith(src []byte, version int16, flag
 	return d.End(src, i, &describeTransactionsRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeTransactionsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.Strings(b, codec.Compact, m.TransactionalIds, "TransactionalIds")
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeTransactionsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.Strings(b, i, codec.Compact, &m.TransactionalIds, nil, 1, "TransactionalIds")
 	return d.UnknownTags(b, i, &m.UnknownTags)

@@ -18,7 +18,7 @@ import (
 //
 //	field              versions  wire type
 //	ThrottleTimeMs     0+        int32
-//	TransactionStates  0+        []TransactionState
+//	TransactionStates  0+        []DescribeTransactionsResponseTransactionState
 type DescribeTransactionsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -27,7 +27,7 @@ type DescribeTransactionsResponse struct {
 	// State of each transactional ID, one entry per requested ID.
 	TransactionStates []DescribeTransactionsResponseTransactionState
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeTransactionsResponseTransactionState is an element of
@@ -41,7 +41,7 @@ type DescribeTransactionsResponse struct {
 //	TransactionStartTimeMs  0+        int64
 //	ProducerId              0+        int64
 //	ProducerEpoch           0+        int16
-//	Topics                  0+        []TopicData
+//	Topics                  0+        []DescribeTransactionsResponseTopicData
 type DescribeTransactionsResponseTransactionState struct {
 	// Error code for this transactional ID, TRANSACTIONAL_ID_NOT_FOUND when the
 	// coordinator has no such ID; 0 means success.
@@ -75,7 +75,7 @@ type DescribeTransactionsResponseTransactionState struct {
 	// transaction is ending, only partitions without a marker are listed.
 	Topics []DescribeTransactionsResponseTopicData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeTransactionsResponseTopicData is an element of
@@ -93,7 +93,7 @@ type DescribeTransactionsResponseTopicData struct {
 	// Numbers of this topic's partitions in the transaction.
 	Partitions []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeTransactionsResponse returns a DescribeTransactionsResponse with
@@ -138,7 +138,7 @@ func (m *DescribeTransactionsResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeTransactionsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&describeTransactionsResponseInfo, version, m == nil)
@@ -163,6 +163,17 @@ func (m *DescribeTransactionsResponseTransactionState) SetDefaults() {
 	*m = DescribeTransactionsResponseTransactionState{}
 }
 
+// FindTopic returns the first element of Topics with the given key, or nil if
+// there is none. It uses linear search.
+func (m *DescribeTransactionsResponseTransactionState) FindTopic(topic string) *DescribeTransactionsResponseTopicData {
+	for i := range m.Topics {
+		if e := &m.Topics[i]; e.Topic == topic {
+			return e
+		}
+	}
+	return nil
+}
+
 // NewDescribeTransactionsResponseTopicData returns a
 // DescribeTransactionsResponseTopicData with all fields set to their defaults.
 func NewDescribeTransactionsResponseTopicData() *DescribeTransactionsResponseTopicData {
@@ -175,29 +186,36 @@ func (m *DescribeTransactionsResponseTopicData) SetDefaults() {
 }
 
 // describeTransactionsResponseSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type describeTransactionsResponseSlabs struct {
 	describeTransactionsResponseTopicDataList codec.Slab[DescribeTransactionsResponseTopicData]
 	int32s                                    codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeTransactionsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.TransactionStates))
 	for j := range m.TransactionStates {
 		if b = m.TransactionStates[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "TransactionStates", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeTransactionsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeTransactionsResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 28, "TransactionStates")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 28, "TransactionStates") // 28 is a lower bound on an element's size
 	if n > cap(m.TransactionStates) || m.TransactionStates == nil {
 		m.TransactionStates = codec.MakeOuter[DescribeTransactionsResponseTransactionState](n, &slabs.describeTransactionsResponseTopicDataList)
 	} else if n > len(m.TransactionStates) {
-		clear(m.TransactionStates[len(m.TransactionStates):n])
+		clear(m.TransactionStates[len(m.TransactionStates):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.TransactionStates = m.TransactionStates[:n]
 	for j := range m.TransactionStates {
@@ -205,6 +223,7 @@ func (m *DescribeTransactionsResponse) decode(d *codec.Decoder, b []byte, i int,
 			return d.InElement(i, "TransactionStates", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -212,12 +231,14 @@ func (m *DescribeTransactionsResponseTransactionState) encode(e *codec.Encoder, 
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	b = append(e.CompactStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
 	b = append(e.CompactStringLen(b, len(m.TransactionState), "TransactionState"), m.TransactionState...)
+
 	b = codec.Extend(b, 22)
 	p := b[len(b)-22:]
 	binary.BigEndian.PutUint32(p, uint32(m.TransactionTimeoutMs))
 	binary.BigEndian.PutUint64(p[4:], uint64(m.TransactionStartTimeMs))
 	binary.BigEndian.PutUint64(p[12:], uint64(m.ProducerId))
 	binary.BigEndian.PutUint16(p[20:], uint16(m.ProducerEpoch))
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -231,17 +252,20 @@ func (m *DescribeTransactionsResponseTransactionState) encode(e *codec.Encoder, 
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DescribeTransactionsResponseTransactionState) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeTransactionsResponseSlabs, groups int) int {
+func (m *DescribeTransactionsResponseTransactionState) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeTransactionsResponseSlabs, remaining int) int {
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 	i += 2
+
 	i = d.CompactString(b, i, &m.TransactionalId, "TransactionalId")
 	i = d.CompactString(b, i, &m.TransactionState, "TransactionState")
+
 	if i < 0 || len(b)-i < 22 {
 		return d.ShortRun(b, i, "TransactionTimeoutMs:4 TransactionStartTimeMs:8 ProducerId:8 ProducerEpoch:2")
 	}
@@ -251,23 +275,25 @@ func (m *DescribeTransactionsResponseTransactionState) decode(d *codec.Decoder, 
 	m.ProducerId = int64(binary.BigEndian.Uint64(p[12:]))
 	m.ProducerEpoch = int16(binary.BigEndian.Uint16(p[20:]))
 	i += 22
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.describeTransactionsResponseTopicDataList.Make(n, groups, (len(b)-i)/3)
+		m.Topics = slabs.describeTransactionsResponseTopicDataList.Make(n, remaining, (len(b)-i)/3)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	topicsLeft := codec.Groups(groups, len(m.Topics))
+	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j, list := 0, m.Topics; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Topic, "Topic")
 		i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, topicsLeft-j, "Partitions")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -17,7 +17,7 @@ import (
 // [NewDescribeUserScramCredentialsRequest].
 //
 //	field  versions  wire type
-//	Users  0+        []UserName, nullable
+//	Users  0+        []DescribeUserScramCredentialsRequestUserName, nullable
 type DescribeUserScramCredentialsRequest struct {
 	// Users to report on; null or an empty list means everyone who has
 	// credentials.
@@ -25,7 +25,7 @@ type DescribeUserScramCredentialsRequest struct {
 	// Can be null, default empty.
 	Users []DescribeUserScramCredentialsRequestUserName
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeUserScramCredentialsRequestUserName is an element of
@@ -37,7 +37,7 @@ type DescribeUserScramCredentialsRequestUserName struct {
 	// Name of the user as given in SCRAM authentication.
 	Name string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeUserScramCredentialsRequest returns a
@@ -73,6 +73,12 @@ func (m *DescribeUserScramCredentialsRequest) SetDefaults() {
 	}
 }
 
+// NewResponse returns the response to this request: a
+// DescribeUserScramCredentialsResponse with all fields set to their defaults.
+func (*DescribeUserScramCredentialsRequest) NewResponse() *DescribeUserScramCredentialsResponse {
+	return NewDescribeUserScramCredentialsResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeUserScramCredentialsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -93,7 +99,7 @@ func (m *DescribeUserScramCredentialsRequest) Decode(src []byte, version int16) 
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeUserScramCredentialsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&describeUserScramCredentialsRequestInfo, version, m == nil)
@@ -117,6 +123,7 @@ func (m *DescribeUserScramCredentialsRequestUserName) SetDefaults() {
 	*m = DescribeUserScramCredentialsRequestUserName{}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeUserScramCredentialsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.Users))
 	for j, list := 0, m.Users; j < len(list); j++ {
@@ -127,11 +134,14 @@ func (m *DescribeUserScramCredentialsRequest) encode(e *codec.Encoder, b []byte,
 			return e.InElement(b, "Users", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeUserScramCredentialsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 2, "Users")
+	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 2, "Users") // 2 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n < 0 {
 		m.Users = nil
@@ -145,10 +155,11 @@ func (m *DescribeUserScramCredentialsRequest) decode(d *codec.Decoder, b []byte,
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Users", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

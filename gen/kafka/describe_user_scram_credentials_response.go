@@ -22,7 +22,7 @@ import (
 //	ThrottleTimeMs  0+        int32
 //	ErrorCode       0+        int16
 //	ErrorMessage    0+        string, nullable
-//	Results         0+        []DescribeUserScramCredentialsResult
+//	Results         0+        []DescribeUserScramCredentialsResponseResult
 type DescribeUserScramCredentialsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -40,7 +40,7 @@ type DescribeUserScramCredentialsResponse struct {
 	// Credentials found, one entry per user.
 	Results []DescribeUserScramCredentialsResponseResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeUserScramCredentialsResponseResult is an element of
@@ -53,7 +53,7 @@ type DescribeUserScramCredentialsResponse struct {
 //	User             0+        string
 //	ErrorCode        0+        int16
 //	ErrorMessage     0+        string, nullable
-//	CredentialInfos  0+        []CredentialInfo
+//	CredentialInfos  0+        []DescribeUserScramCredentialsResponseCredentialInfo
 type DescribeUserScramCredentialsResponseResult struct {
 	// Name of the user that this entry is about.
 	User string
@@ -71,7 +71,7 @@ type DescribeUserScramCredentialsResponseResult struct {
 	// Credentials of the user, at most one per mechanism.
 	CredentialInfos []DescribeUserScramCredentialsResponseCredentialInfo
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // DescribeUserScramCredentialsResponseCredentialInfo is an element of
@@ -90,7 +90,7 @@ type DescribeUserScramCredentialsResponseCredentialInfo struct {
 	// Number of hashing rounds for the password.
 	Iterations int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDescribeUserScramCredentialsResponse returns a
@@ -143,7 +143,7 @@ func (m *DescribeUserScramCredentialsResponse) Decode(src []byte, version int16)
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeUserScramCredentialsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&describeUserScramCredentialsResponseInfo, version, m == nil)
@@ -184,17 +184,21 @@ func (m *DescribeUserScramCredentialsResponseCredentialInfo) SetDefaults() {
 	*m = DescribeUserScramCredentialsResponseCredentialInfo{}
 }
 
-// describeUserScramCredentialsResponseSlabs batches the allocations of nested slices.
+// describeUserScramCredentialsResponseSlabs batches the allocations of nested
+// slices. See [codec.Slab].
 type describeUserScramCredentialsResponseSlabs struct {
 	describeUserScramCredentialsResponseCredentialInfoList codec.Slab[DescribeUserScramCredentialsResponseCredentialInfo]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DescribeUserScramCredentialsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+
 	b = codec.AppendCompactLen(b, len(m.Results))
 	if e.Failed() {
 		return b
@@ -204,18 +208,22 @@ func (m *DescribeUserScramCredentialsResponse) encode(e *codec.Encoder, b []byte
 			return e.InElement(b, "Results", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DescribeUserScramCredentialsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeUserScramCredentialsResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Results")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Results") // 6 is a lower bound on an element's size
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = codec.MakeOuter[DescribeUserScramCredentialsResponseResult](n, &slabs.describeUserScramCredentialsResponseCredentialInfoList)
 	} else if n > len(m.Results) {
-		clear(m.Results[len(m.Results):n])
+		clear(m.Results[len(m.Results):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Results = m.Results[:n]
 	for j := range m.Results {
@@ -223,6 +231,7 @@ func (m *DescribeUserScramCredentialsResponse) decode(d *codec.Decoder, b []byte
 			return d.InElement(i, "Results", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -230,6 +239,7 @@ func (m *DescribeUserScramCredentialsResponseResult) encode(e *codec.Encoder, b 
 	b = append(e.CompactStringLen(b, len(m.User), "User"), m.User...)
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+
 	b = codec.AppendCompactLen(b, len(m.CredentialInfos))
 	if e.Failed() {
 		return b
@@ -240,26 +250,31 @@ func (m *DescribeUserScramCredentialsResponseResult) encode(e *codec.Encoder, b 
 		p := b[len(b)-5:]
 		p[0] = byte(elem.Mechanism)
 		binary.BigEndian.PutUint32(p[1:], uint32(elem.Iterations))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "CredentialInfos", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *DescribeUserScramCredentialsResponseResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeUserScramCredentialsResponseSlabs, groups int) int {
+func (m *DescribeUserScramCredentialsResponseResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeUserScramCredentialsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.User, "User")
+
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 	i += 2
+
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "CredentialInfos")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "CredentialInfos") // 6 is a lower bound on an element's size
 	if n > cap(m.CredentialInfos) || m.CredentialInfos == nil {
-		m.CredentialInfos = slabs.describeUserScramCredentialsResponseCredentialInfoList.Make(n, groups, (len(b)-i)/6)
+		m.CredentialInfos = slabs.describeUserScramCredentialsResponseCredentialInfoList.Make(n, remaining, (len(b)-i)/6)
 	}
 	m.CredentialInfos = m.CredentialInfos[:n]
 	for j, list := 0, m.CredentialInfos; j < len(list); j++ {
@@ -271,11 +286,13 @@ func (m *DescribeUserScramCredentialsResponseResult) decode(d *codec.Decoder, b 
 		elem.Mechanism = int8(p[0])
 		elem.Iterations = int32(binary.BigEndian.Uint32(p[1:]))
 		i += 5
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "CredentialInfos", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -24,7 +24,7 @@ import (
 //
 //	field            versions  wire type
 //	ElectionType     1+        int8
-//	TopicPartitions  0+        []TopicPartitions, nullable
+//	TopicPartitions  0+        []ElectLeadersRequestTopicPartitions, nullable
 //	TimeoutMs        0+        int32
 type ElectLeadersRequest struct {
 	// Leader to elect: 0 the preferred leader, that is the first assigned
@@ -37,6 +37,9 @@ type ElectLeadersRequest struct {
 	// Partitions to elect leaders for, grouped by topic; null means every
 	// partition of the cluster.
 	//
+	// An empty array silently selects nothing. Replace the default with the
+	// elements that you need, or with nil.
+	//
 	// Can be null, default empty.
 	TopicPartitions []ElectLeadersRequestTopicPartitions
 
@@ -46,7 +49,7 @@ type ElectLeadersRequest struct {
 	// Default 60000.
 	TimeoutMs int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ElectLeadersRequestTopicPartitions is an element of
@@ -62,9 +65,11 @@ type ElectLeadersRequestTopicPartitions struct {
 	Topic string
 
 	// Numbers of the topic's partitions that need an election.
+	//
+	// The default silently selects no partition. List each one that you need.
 	Partitions []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewElectLeadersRequest returns an ElectLeadersRequest with all fields set to
@@ -100,6 +105,21 @@ func (m *ElectLeadersRequest) SetDefaults() {
 	}
 }
 
+// FindTopicPartition returns the first element of TopicPartitions with the
+// given key, or nil if there is none. It uses linear search.
+func (m *ElectLeadersRequest) FindTopicPartition(topic string) *ElectLeadersRequestTopicPartitions {
+	for i := range m.TopicPartitions {
+		if e := &m.TopicPartitions[i]; e.Topic == topic {
+			return e
+		}
+	}
+	return nil
+}
+
+// NewResponse returns the response to this request: an ElectLeadersResponse
+// with all fields set to their defaults.
+func (*ElectLeadersRequest) NewResponse() *ElectLeadersResponse { return NewElectLeadersResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ElectLeadersRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 2 {
@@ -120,7 +140,7 @@ func (m *ElectLeadersRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ElectLeadersRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&electLeadersRequestInfo, version, m == nil)
@@ -142,18 +162,21 @@ func NewElectLeadersRequestTopicPartitions() *ElectLeadersRequestTopicPartitions
 // SetDefaults sets all fields to their defaults.
 func (m *ElectLeadersRequestTopicPartitions) SetDefaults() { *m = ElectLeadersRequestTopicPartitions{} }
 
-// electLeadersRequestSlabs batches the allocations of nested slices.
+// electLeadersRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type electLeadersRequestSlabs struct {
 	int32s codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ElectLeadersRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		if version >= 1 {
 			b = append(b, byte(m.ElectionType))
 		} else if m.ElectionType != 0 {
 			return e.NotInVersion("ElectionType")
 		}
+
 		b = codec.AppendClassicLen(b, codec.NullableLen(m.TopicPartitions))
 		if e.Failed() {
 			return b
@@ -169,13 +192,17 @@ func (m *ElectLeadersRequest) encode(e *codec.Encoder, b []byte, version int16) 
 				return e.InElement(b, "TopicPartitions", j)
 			}
 		}
+
 		b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = append(b, byte(m.ElectionType))
+
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.TopicPartitions))
 	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
 		elem := &list[j]
@@ -186,10 +213,13 @@ func (m *ElectLeadersRequest) encode(e *codec.Encoder, b []byte, version int16) 
 			return e.InElement(b, "TopicPartitions", j)
 		}
 	}
+
 	b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ElectLeadersRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *electLeadersRequestSlabs) int {
 	form := codec.FormOf(version >= 2)
 	if version >= 1 {
@@ -197,7 +227,8 @@ func (m *ElectLeadersRequest) decode(d *codec.Decoder, b []byte, i int, version 
 	} else {
 		m.ElectionType = 0
 	}
-	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "TopicPartitions")
+
+	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "TopicPartitions") // 3 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n < 0 {
 		m.TopicPartitions = nil
@@ -205,11 +236,11 @@ func (m *ElectLeadersRequest) decode(d *codec.Decoder, b []byte, i int, version 
 		if n > cap(m.TopicPartitions) || m.TopicPartitions == nil {
 			m.TopicPartitions = make([]ElectLeadersRequestTopicPartitions, n)
 		} else if n > len(m.TopicPartitions) {
-			clear(m.TopicPartitions[len(m.TopicPartitions):n])
+			clear(m.TopicPartitions[len(m.TopicPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.TopicPartitions = m.TopicPartitions[:n]
 	}
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		for j, list := 0, m.TopicPartitions; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.Topic, "Topic")
@@ -225,12 +256,13 @@ func (m *ElectLeadersRequest) decode(d *codec.Decoder, b []byte, i int, version 
 			i = d.CompactString(b, i, &elem.Topic, "Topic")
 			i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.TopicPartitions)-j, "Partitions")
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "TopicPartitions", j)
 			}
 		}
 	}
+
 	m.TimeoutMs, i = d.Int32(b, i, "TimeoutMs")
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

@@ -22,7 +22,7 @@ import (
 //	field                   versions  wire type
 //	ThrottleTimeMs          0+        int32
 //	ErrorCode               1+        int16
-//	ReplicaElectionResults  0+        []ReplicaElectionResult
+//	ReplicaElectionResults  0+        []ElectLeadersResponseReplicaElectionResult
 type ElectLeadersResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -36,7 +36,7 @@ type ElectLeadersResponse struct {
 	// Outcome of the elections, grouped by topic.
 	ReplicaElectionResults []ElectLeadersResponseReplicaElectionResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ElectLeadersResponseReplicaElectionResult is an element of
@@ -44,7 +44,7 @@ type ElectLeadersResponse struct {
 //
 //	field            versions  wire type
 //	Topic            0+        string
-//	PartitionResult  0+        []PartitionResult
+//	PartitionResult  0+        []ElectLeadersResponsePartitionResult
 type ElectLeadersResponseReplicaElectionResult struct {
 	// Name of the topic that this entry describes.
 	Topic string
@@ -53,7 +53,7 @@ type ElectLeadersResponseReplicaElectionResult struct {
 	// partitions, those that needed no election are omitted.
 	PartitionResult []ElectLeadersResponsePartitionResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ElectLeadersResponsePartitionResult is an element of
@@ -82,7 +82,7 @@ type ElectLeadersResponsePartitionResult struct {
 	// Can be null, default "".
 	ErrorMessage kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewElectLeadersResponse returns an ElectLeadersResponse with all fields set
@@ -125,7 +125,7 @@ func (m *ElectLeadersResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ElectLeadersResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&electLeadersResponseInfo, version, m == nil)
@@ -165,19 +165,22 @@ func (m *ElectLeadersResponsePartitionResult) SetDefaults() {
 	}
 }
 
-// electLeadersResponseSlabs batches the allocations of nested slices.
+// electLeadersResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type electLeadersResponseSlabs struct {
 	electLeadersResponsePartitionResultList codec.Slab[ElectLeadersResponsePartitionResult]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ElectLeadersResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 		if version >= 1 {
 			b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 		} else if m.ErrorCode != 0 {
 			return e.NotInVersion("ErrorCode")
 		}
+
 		b = codec.AppendClassicLen(b, len(m.ReplicaElectionResults))
 		if e.Failed() {
 			return b
@@ -187,24 +190,31 @@ func (m *ElectLeadersResponse) encode(e *codec.Encoder, b []byte, version int16)
 				return e.InElement(b, "ReplicaElectionResults", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = codec.AppendCompactLen(b, len(m.ReplicaElectionResults))
 	for j := range m.ReplicaElectionResults {
 		if b = m.ReplicaElectionResults[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "ReplicaElectionResults", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ElectLeadersResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *electLeadersResponseSlabs) int {
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
@@ -213,14 +223,15 @@ func (m *ElectLeadersResponse) decode(d *codec.Decoder, b []byte, i int, version
 	} else {
 		m.ErrorCode = 0
 	}
-	n, i := d.ArrayLen(b, i, form, 3, "ReplicaElectionResults")
+
+	n, i := d.ArrayLen(b, i, form, 3, "ReplicaElectionResults") // 3 is a lower bound on an element's size
 	if n > cap(m.ReplicaElectionResults) || m.ReplicaElectionResults == nil {
 		m.ReplicaElectionResults = codec.MakeOuter[ElectLeadersResponseReplicaElectionResult](n, &slabs.electLeadersResponsePartitionResultList)
 	} else if n > len(m.ReplicaElectionResults) {
-		clear(m.ReplicaElectionResults[len(m.ReplicaElectionResults):n])
+		clear(m.ReplicaElectionResults[len(m.ReplicaElectionResults):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.ReplicaElectionResults = m.ReplicaElectionResults[:n]
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		for j := range m.ReplicaElectionResults {
 			if i = m.ReplicaElectionResults[j].decodeClassic(d, b, i, version, slabs, len(m.ReplicaElectionResults)-j); i < 0 {
 				return d.InElement(i, "ReplicaElectionResults", j)
@@ -233,11 +244,14 @@ func (m *ElectLeadersResponse) decode(d *codec.Decoder, b []byte, i int, version
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 2.
 func (m *ElectLeadersResponseReplicaElectionResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Topic), "Topic"), m.Topic...)
+
 	b = codec.AppendClassicLen(b, len(m.PartitionResult))
 	if e.Failed() {
 		return b
@@ -248,6 +262,7 @@ func (m *ElectLeadersResponseReplicaElectionResult) encodeClassic(e *codec.Encod
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionId))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "PartitionResult", j)
@@ -256,17 +271,20 @@ func (m *ElectLeadersResponseReplicaElectionResult) encodeClassic(e *codec.Encod
 			return e.InElement(b, "PartitionResult", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *ElectLeadersResponseReplicaElectionResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *electLeadersResponseSlabs, groups int) int {
+// decodeClassic is for versions before 2.
+func (m *ElectLeadersResponseReplicaElectionResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *electLeadersResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Topic, "Topic")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 8, "PartitionResult")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 8, "PartitionResult") // 8 is a lower bound on an element's size
 	if n > cap(m.PartitionResult) || m.PartitionResult == nil {
-		m.PartitionResult = slabs.electLeadersResponsePartitionResultList.Make(n, groups, (len(b)-i)/8)
+		m.PartitionResult = slabs.electLeadersResponsePartitionResultList.Make(n, remaining, (len(b)-i)/8)
 	}
 	m.PartitionResult = m.PartitionResult[:n]
 	for j, list := 0, m.PartitionResult; j < len(list); j++ {
@@ -278,18 +296,22 @@ func (m *ElectLeadersResponseReplicaElectionResult) decodeClassic(d *codec.Decod
 		elem.PartitionId = int32(binary.BigEndian.Uint32(p))
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 		i += 6
+
 		i = d.ClassicNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
 		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "PartitionResult", j)
 		}
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 2 and later.
 func (m *ElectLeadersResponseReplicaElectionResult) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Topic), "Topic"), m.Topic...)
+
 	b = codec.AppendCompactLen(b, len(m.PartitionResult))
 	if e.Failed() {
 		return b
@@ -300,20 +322,24 @@ func (m *ElectLeadersResponseReplicaElectionResult) encodeFlexible(e *codec.Enco
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionId))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "PartitionResult", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ElectLeadersResponseReplicaElectionResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *electLeadersResponseSlabs, groups int) int {
+// decodeFlexible is for version 2 and later.
+func (m *ElectLeadersResponseReplicaElectionResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *electLeadersResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Topic, "Topic")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "PartitionResult")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "PartitionResult") // 8 is a lower bound on an element's size
 	if n > cap(m.PartitionResult) || m.PartitionResult == nil {
-		m.PartitionResult = slabs.electLeadersResponsePartitionResultList.Make(n, groups, (len(b)-i)/8)
+		m.PartitionResult = slabs.electLeadersResponsePartitionResultList.Make(n, remaining, (len(b)-i)/8)
 	}
 	m.PartitionResult = m.PartitionResult[:n]
 	for j, list := 0, m.PartitionResult; j < len(list); j++ {
@@ -325,12 +351,14 @@ func (m *ElectLeadersResponseReplicaElectionResult) decodeFlexible(d *codec.Deco
 		elem.PartitionId = int32(binary.BigEndian.Uint32(p))
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 		i += 6
+
 		i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "PartitionResult", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

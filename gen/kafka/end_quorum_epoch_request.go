@@ -22,8 +22,8 @@ import (
 //
 //	field            versions  wire type
 //	ClusterId        0+        string, nullable
-//	Topics           0+        []TopicData
-//	LeaderEndpoints  1+        []LeaderEndpoint
+//	Topics           0+        []EndQuorumEpochRequestTopicData
+//	LeaderEndpoints  1+        []EndQuorumEpochRequestLeaderEndpoint
 type EndQuorumEpochRequest struct {
 	// ID of the cluster that the sender belongs to, which must be the
 	// receiver's cluster; null skips the check.
@@ -38,10 +38,10 @@ type EndQuorumEpochRequest struct {
 	// Listeners of the resigning leader, for receivers that do not know it yet
 	// (KIP-853).
 	//
-	// Versions 1+ (omitted in others).
+	// Versions 1+ (silently omitted in others).
 	LeaderEndpoints []EndQuorumEpochRequestLeaderEndpoint
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // EndQuorumEpochRequestTopicData is an element of
@@ -49,7 +49,7 @@ type EndQuorumEpochRequest struct {
 //
 //	field       versions  wire type
 //	TopicName   0+        string
-//	Partitions  0+        []PartitionData
+//	Partitions  0+        []EndQuorumEpochRequestPartitionData
 type EndQuorumEpochRequestTopicData struct {
 	// Name of the topic that this entry describes.
 	TopicName string
@@ -57,7 +57,7 @@ type EndQuorumEpochRequestTopicData struct {
 	// Partitions of this topic whose leadership ends.
 	Partitions []EndQuorumEpochRequestPartitionData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // EndQuorumEpochRequestPartitionData is an element of
@@ -68,7 +68,7 @@ type EndQuorumEpochRequestTopicData struct {
 //	LeaderId             0+        int32
 //	LeaderEpoch          0+        int32
 //	PreferredSuccessors  0         []int32
-//	PreferredCandidates  1+        []ReplicaInfo
+//	PreferredCandidates  1+        []EndQuorumEpochRequestReplicaInfo
 type EndQuorumEpochRequestPartitionData struct {
 	// Partition number within the topic, counted from 0.
 	PartitionIndex int32
@@ -84,16 +84,16 @@ type EndQuorumEpochRequestPartitionData struct {
 	// the log. The first one starts an election at once, and each later one
 	// waits longer.
 	//
-	// Versions 0 (omitted in others).
+	// Versions 0 (silently omitted in others).
 	PreferredSuccessors []int32
 
 	// Voters with their log directories, with the same order and meaning as
 	// PreferredSuccessors (KIP-853).
 	//
-	// Versions 1+ (omitted in others).
+	// Versions 1+ (silently omitted in others).
 	PreferredCandidates []EndQuorumEpochRequestReplicaInfo
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // EndQuorumEpochRequestReplicaInfo is an element of
@@ -114,7 +114,7 @@ type EndQuorumEpochRequestReplicaInfo struct {
 	// Versions 1+.
 	CandidateDirectoryId kwire.UUID
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // EndQuorumEpochRequestLeaderEndpoint is an element of
@@ -140,7 +140,7 @@ type EndQuorumEpochRequestLeaderEndpoint struct {
 	// Versions 1+.
 	Port uint16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewEndQuorumEpochRequest returns an EndQuorumEpochRequest with all fields
@@ -164,6 +164,23 @@ func (*EndQuorumEpochRequest) Info() kwire.Info { return endQuorumEpochRequestIn
 // SetDefaults sets all fields to their defaults.
 func (m *EndQuorumEpochRequest) SetDefaults() { *m = EndQuorumEpochRequest{} }
 
+// FindLeaderEndpoint returns the first element of LeaderEndpoints with the
+// given key, or nil if there is none. It uses linear search.
+func (m *EndQuorumEpochRequest) FindLeaderEndpoint(name string) *EndQuorumEpochRequestLeaderEndpoint {
+	for i := range m.LeaderEndpoints {
+		if e := &m.LeaderEndpoints[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
+// NewResponse returns the response to this request: an EndQuorumEpochResponse
+// with all fields set to their defaults.
+func (*EndQuorumEpochRequest) NewResponse() *EndQuorumEpochResponse {
+	return NewEndQuorumEpochResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *EndQuorumEpochRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 1 {
@@ -184,7 +201,7 @@ func (m *EndQuorumEpochRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *EndQuorumEpochRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&endQuorumEpochRequestInfo, version, m == nil)
@@ -235,16 +252,19 @@ func (m *EndQuorumEpochRequestLeaderEndpoint) SetDefaults() {
 	*m = EndQuorumEpochRequestLeaderEndpoint{}
 }
 
-// endQuorumEpochRequestSlabs batches the allocations of nested slices.
+// endQuorumEpochRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type endQuorumEpochRequestSlabs struct {
 	endQuorumEpochRequestPartitionDataList codec.Slab[EndQuorumEpochRequestPartitionData]
 	endQuorumEpochRequestReplicaInfoList   codec.Slab[EndQuorumEpochRequestReplicaInfo]
 	int32s                                 codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *EndQuorumEpochRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version == 0 {
+	if version == 0 { // not flexible
 		b = e.ClassicNullString(b, m.ClusterId, "ClusterId")
+
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		if e.Failed() {
 			return b
@@ -254,12 +274,16 @@ func (m *EndQuorumEpochRequest) encode(e *codec.Encoder, b []byte, version int16
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = e.CompactNullString(b, m.ClusterId, "ClusterId")
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -269,6 +293,7 @@ func (m *EndQuorumEpochRequest) encode(e *codec.Encoder, b []byte, version int16
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.LeaderEndpoints))
 	for j, list := 0, m.LeaderEndpoints; j < len(list); j++ {
 		elem := &list[j]
@@ -280,20 +305,24 @@ func (m *EndQuorumEpochRequest) encode(e *codec.Encoder, b []byte, version int16
 			return e.InElement(b, "LeaderEndpoints", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *EndQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochRequestSlabs) int {
 	form := codec.FormOf(version >= 1)
 	i = d.NullString(b, i, form, &m.ClusterId, "ClusterId")
-	n, i := d.ArrayLen(b, i, form, 3, "Topics")
+
+	n, i := d.ArrayLen(b, i, form, 3, "Topics") // 3 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[EndQuorumEpochRequestTopicData](n, &slabs.endQuorumEpochRequestPartitionDataList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	if version == 0 {
+	if version == 0 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 				return d.InElement(i, "Topics", j)
@@ -306,8 +335,9 @@ func (m *EndQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, versio
 			}
 		}
 	}
+
 	if version >= 1 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "LeaderEndpoints")
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "LeaderEndpoints") // 5 is a lower bound on an element's size
 		if n > cap(m.LeaderEndpoints) || m.LeaderEndpoints == nil {
 			m.LeaderEndpoints = make([]EndQuorumEpochRequestLeaderEndpoint, n)
 		}
@@ -316,13 +346,15 @@ func (m *EndQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, versio
 			elem := &list[j]
 			i = d.CompactString(b, i, &elem.Name, "Name")
 			i = d.CompactString(b, i, &elem.Host, "Host")
+
 			if i < 0 || len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "Port:2"), "LeaderEndpoints", j)
 			}
 			elem.Port = binary.BigEndian.Uint16(b[i:])
 			i += 2
+
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "LeaderEndpoints", j)
 			}
@@ -330,11 +362,14 @@ func (m *EndQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, versio
 	} else {
 		m.LeaderEndpoints = nil
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 1.
 func (m *EndQuorumEpochRequestTopicData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
+
 	b = codec.AppendClassicLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -344,33 +379,39 @@ func (m *EndQuorumEpochRequestTopicData) encodeClassic(e *codec.Encoder, b []byt
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *EndQuorumEpochRequestTopicData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochRequestSlabs, groups int) int {
+// decodeClassic is for versions before 1.
+func (m *EndQuorumEpochRequestTopicData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.TopicName, "TopicName")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 16, "Partitions")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 16, "Partitions") // 16 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.endQuorumEpochRequestPartitionDataList.Make(n, groups, (len(b)-i)/16)
+		m.Partitions = slabs.endQuorumEpochRequestPartitionDataList.Make(n, remaining, (len(b)-i)/16)
 	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n])
+		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decodeClassic(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 1 and later.
 func (m *EndQuorumEpochRequestTopicData) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -380,33 +421,39 @@ func (m *EndQuorumEpochRequestTopicData) encodeFlexible(e *codec.Encoder, b []by
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *EndQuorumEpochRequestTopicData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochRequestSlabs, groups int) int {
+// decodeFlexible is for version 1 and later.
+func (m *EndQuorumEpochRequestTopicData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 14, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 14, "Partitions") // 14 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.endQuorumEpochRequestPartitionDataList.Make(n, groups, (len(b)-i)/14)
+		m.Partitions = slabs.endQuorumEpochRequestPartitionDataList.Make(n, remaining, (len(b)-i)/14)
 	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n])
+		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decodeFlexible(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 1.
 func (m *EndQuorumEpochRequestPartitionData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
 	p := b[len(b)-12:]
 	binary.BigEndian.PutUint32(p, uint32(m.PartitionIndex))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderId))
 	binary.BigEndian.PutUint32(p[8:], uint32(m.LeaderEpoch))
+
 	b = codec.AppendClassicInt32s(b, m.PreferredSuccessors)
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
@@ -414,7 +461,8 @@ func (m *EndQuorumEpochRequestPartitionData) encodeClassic(e *codec.Encoder, b [
 	return b
 }
 
-func (m *EndQuorumEpochRequestPartitionData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochRequestSlabs, groups int) int {
+// decodeClassic is for versions before 1.
+func (m *EndQuorumEpochRequestPartitionData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochRequestSlabs, remaining int) int {
 	if len(b)-i < 12 {
 		return d.ShortRun(b, i, "PartitionIndex:4 LeaderId:4 LeaderEpoch:4")
 	}
@@ -423,18 +471,21 @@ func (m *EndQuorumEpochRequestPartitionData) decodeClassic(d *codec.Decoder, b [
 	m.LeaderId = int32(binary.BigEndian.Uint32(p[4:]))
 	m.LeaderEpoch = int32(binary.BigEndian.Uint32(p[8:]))
 	i += 12
-	i = d.ClassicInt32s(b, i, &m.PreferredSuccessors, &slabs.int32s, groups, "PreferredSuccessors")
+
+	i = d.ClassicInt32s(b, i, &m.PreferredSuccessors, &slabs.int32s, remaining, "PreferredSuccessors")
 	m.PreferredCandidates = nil
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 1 and later.
 func (m *EndQuorumEpochRequestPartitionData) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
 	p := b[len(b)-12:]
 	binary.BigEndian.PutUint32(p, uint32(m.PartitionIndex))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderId))
 	binary.BigEndian.PutUint32(p[8:], uint32(m.LeaderEpoch))
+
 	b = codec.AppendCompactLen(b, len(m.PreferredCandidates))
 	for j, list := 0, m.PreferredCandidates; j < len(list); j++ {
 		elem := &list[j]
@@ -442,16 +493,19 @@ func (m *EndQuorumEpochRequestPartitionData) encodeFlexible(e *codec.Encoder, b 
 		p := b[len(b)-20:]
 		binary.BigEndian.PutUint32(p, uint32(elem.CandidateId))
 		copy(p[4:], elem.CandidateDirectoryId[:])
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "PreferredCandidates", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *EndQuorumEpochRequestPartitionData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochRequestSlabs, groups int) int {
+// decodeFlexible is for version 1 and later.
+func (m *EndQuorumEpochRequestPartitionData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochRequestSlabs, remaining int) int {
 	if len(b)-i < 12 {
 		return d.ShortRun(b, i, "PartitionIndex:4 LeaderId:4 LeaderEpoch:4")
 	}
@@ -460,10 +514,12 @@ func (m *EndQuorumEpochRequestPartitionData) decodeFlexible(d *codec.Decoder, b 
 	m.LeaderId = int32(binary.BigEndian.Uint32(p[4:]))
 	m.LeaderEpoch = int32(binary.BigEndian.Uint32(p[8:]))
 	i += 12
+
 	m.PreferredSuccessors = nil
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "PreferredCandidates")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "PreferredCandidates") // 21 is a lower bound on an element's size
 	if n > cap(m.PreferredCandidates) || m.PreferredCandidates == nil {
-		m.PreferredCandidates = slabs.endQuorumEpochRequestReplicaInfoList.Make(n, groups, (len(b)-i)/21)
+		m.PreferredCandidates = slabs.endQuorumEpochRequestReplicaInfoList.Make(n, remaining, (len(b)-i)/21)
 	}
 	m.PreferredCandidates = m.PreferredCandidates[:n]
 	for j, list := 0, m.PreferredCandidates; j < len(list); j++ {
@@ -475,11 +531,13 @@ func (m *EndQuorumEpochRequestPartitionData) decodeFlexible(d *codec.Decoder, b 
 		elem.CandidateId = int32(binary.BigEndian.Uint32(p))
 		elem.CandidateDirectoryId = kwire.UUID(p[4:])
 		i += 20
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "PreferredCandidates", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -20,8 +20,8 @@ import (
 //
 //	field          versions  wire type
 //	ErrorCode      0+        int16
-//	Topics         0+        []TopicData
-//	NodeEndpoints  1+        []NodeEndpoint, tag 0
+//	Topics         0+        []EndQuorumEpochResponseTopicData
+//	NodeEndpoints  1+        []EndQuorumEpochResponseNodeEndpoint, tag 0
 type EndQuorumEpochResponse struct {
 	// Error code for the request as a whole, such as INCONSISTENT_CLUSTER_ID; 0
 	// means success.
@@ -36,7 +36,7 @@ type EndQuorumEpochResponse struct {
 	// Versions 1+.
 	NodeEndpoints []EndQuorumEpochResponseNodeEndpoint
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // EndQuorumEpochResponseTopicData is an element of
@@ -44,7 +44,7 @@ type EndQuorumEpochResponse struct {
 //
 //	field       versions  wire type
 //	TopicName   0+        string
-//	Partitions  0+        []PartitionData
+//	Partitions  0+        []EndQuorumEpochResponsePartitionData
 type EndQuorumEpochResponseTopicData struct {
 	// Name of the topic that this entry describes.
 	TopicName string
@@ -52,7 +52,7 @@ type EndQuorumEpochResponseTopicData struct {
 	// Outcome for each partition of this topic.
 	Partitions []EndQuorumEpochResponsePartitionData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // EndQuorumEpochResponsePartitionData is an element of
@@ -79,7 +79,7 @@ type EndQuorumEpochResponsePartitionData struct {
 	// raises it.
 	LeaderEpoch int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // EndQuorumEpochResponseNodeEndpoint is an element of
@@ -105,7 +105,7 @@ type EndQuorumEpochResponseNodeEndpoint struct {
 	// Versions 1+.
 	Port uint16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewEndQuorumEpochResponse returns an EndQuorumEpochResponse with all fields
@@ -128,6 +128,17 @@ func (*EndQuorumEpochResponse) Info() kwire.Info { return endQuorumEpochResponse
 // SetDefaults sets all fields to their defaults.
 func (m *EndQuorumEpochResponse) SetDefaults() { *m = EndQuorumEpochResponse{} }
 
+// FindNodeEndpoint returns the first element of NodeEndpoints with the given
+// key, or nil if there is none. It uses linear search.
+func (m *EndQuorumEpochResponse) FindNodeEndpoint(nodeId int32) *EndQuorumEpochResponseNodeEndpoint {
+	for i := range m.NodeEndpoints {
+		if e := &m.NodeEndpoints[i]; e.NodeId == nodeId {
+			return e
+		}
+	}
+	return nil
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *EndQuorumEpochResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 1 {
@@ -148,7 +159,7 @@ func (m *EndQuorumEpochResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *EndQuorumEpochResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&endQuorumEpochResponseInfo, version, m == nil)
@@ -190,20 +201,24 @@ func NewEndQuorumEpochResponseNodeEndpoint() *EndQuorumEpochResponseNodeEndpoint
 // SetDefaults sets all fields to their defaults.
 func (m *EndQuorumEpochResponseNodeEndpoint) SetDefaults() { *m = EndQuorumEpochResponseNodeEndpoint{} }
 
-// endQuorumEpochResponseSlabs batches the allocations of nested slices.
+// endQuorumEpochResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type endQuorumEpochResponseSlabs struct {
 	endQuorumEpochResponsePartitionDataList codec.Slab[EndQuorumEpochResponsePartitionData]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *EndQuorumEpochResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version == 0 {
+	if version == 0 { // not flexible
 		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		if len(m.NodeEndpoints) != 0 {
 			return e.NotInVersion("NodeEndpoints")
 		}
@@ -212,25 +227,32 @@ func (m *EndQuorumEpochResponse) encode(e *codec.Encoder, b []byte, version int1
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
 		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	if len(m.NodeEndpoints) != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *EndQuorumEpochResponse) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if len(m.NodeEndpoints) != 0 {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if len(m.NodeEndpoints) != 0 {
 		b, start = e.BeginTag(b, 0)
@@ -245,20 +267,24 @@ func (m *EndQuorumEpochResponse) encodeTags(e *codec.Encoder, b []byte, version 
 		}
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *EndQuorumEpochResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochResponseSlabs) int {
 	form := codec.FormOf(version >= 1)
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-	n, i := d.ArrayLen(b, i, form, 3, "Topics")
+
+	n, i := d.ArrayLen(b, i, form, 3, "Topics") // 3 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[EndQuorumEpochResponseTopicData](n, &slabs.endQuorumEpochResponsePartitionDataList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	if version == 0 {
+	if version == 0 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 				return d.InElement(i, "Topics", j)
@@ -271,31 +297,35 @@ func (m *EndQuorumEpochResponse) decode(d *codec.Decoder, b []byte, i int, versi
 			}
 		}
 	}
+
 	if version == 0 {
 		m.NodeEndpoints = nil
 	}
+
 	if version == 0 {
 		m.UnknownTags = kwire.Tags{}
 		return i
 	}
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.NodeEndpoints = nil
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *EndQuorumEpochResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochResponseSlabs) int {
 	var found [1]bool
 	var n int
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
 			found[0], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 8, "NodeEndpoints")
+			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 8, "NodeEndpoints") // 8 is a lower bound on an element's size
 			d.ExpectTopics(n)
 			if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
 				m.NodeEndpoints = make([]EndQuorumEpochResponseNodeEndpoint, n)
@@ -311,14 +341,17 @@ func (m *EndQuorumEpochResponse) decodeTags(d *codec.Decoder, b []byte, i int, v
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.NodeEndpoints = nil
 	}
 	return t.End(d)
 }
 
+// encodeClassic is for versions before 1.
 func (m *EndQuorumEpochResponseTopicData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
+
 	b = codec.AppendClassicLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -331,21 +364,25 @@ func (m *EndQuorumEpochResponseTopicData) encodeClassic(e *codec.Encoder, b []by
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
 		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderId))
 		binary.BigEndian.PutUint32(p[10:], uint32(elem.LeaderEpoch))
+
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *EndQuorumEpochResponseTopicData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochResponseSlabs, groups int) int {
+// decodeClassic is for versions before 1.
+func (m *EndQuorumEpochResponseTopicData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.TopicName, "TopicName")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Partitions")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Partitions") // 14 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.endQuorumEpochResponsePartitionDataList.Make(n, groups, (len(b)-i)/14)
+		m.Partitions = slabs.endQuorumEpochResponsePartitionDataList.Make(n, remaining, (len(b)-i)/14)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -359,14 +396,18 @@ func (m *EndQuorumEpochResponseTopicData) decodeClassic(d *codec.Decoder, b []by
 		elem.LeaderId = int32(binary.BigEndian.Uint32(p[6:]))
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[10:]))
 		i += 14
+
 		codec.DropTags(&elem.UnknownTags)
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 1 and later.
 func (m *EndQuorumEpochResponseTopicData) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -379,20 +420,24 @@ func (m *EndQuorumEpochResponseTopicData) encodeFlexible(e *codec.Encoder, b []b
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
 		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderId))
 		binary.BigEndian.PutUint32(p[10:], uint32(elem.LeaderEpoch))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *EndQuorumEpochResponseTopicData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochResponseSlabs, groups int) int {
+// decodeFlexible is for version 1 and later.
+func (m *EndQuorumEpochResponseTopicData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 15, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 15, "Partitions") // 15 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.endQuorumEpochResponsePartitionDataList.Make(n, groups, (len(b)-i)/15)
+		m.Partitions = slabs.endQuorumEpochResponsePartitionDataList.Make(n, remaining, (len(b)-i)/15)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -406,12 +451,14 @@ func (m *EndQuorumEpochResponseTopicData) decodeFlexible(d *codec.Decoder, b []b
 		elem.LeaderId = int32(binary.BigEndian.Uint32(p[6:]))
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[10:]))
 		i += 14
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -428,11 +475,14 @@ func (m *EndQuorumEpochResponseNodeEndpoint) decode(d *codec.Decoder, b []byte, 
 	}
 	m.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	i = d.CompactString(b, i, &m.Host, "Host")
+
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "Port:2")
 	}
 	m.Port = binary.BigEndian.Uint16(b[i:])
 	i += 2
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -59,7 +59,7 @@ func (m *EndTxnMarker) EncodedSize(version int16) (int, error) { return codec.En
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *EndTxnMarker) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *EndTxnMarker) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&endTxnMarkerInfo, version, m == nil)
@@ -70,11 +70,14 @@ func (m *EndTxnMarker) DecodeWith(src []byte, version int16, flags kwire.DecodeF
 	return d.End(src, i, &endTxnMarkerInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *EndTxnMarker) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.CoordinatorEpoch))
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *EndTxnMarker) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.CoordinatorEpoch, i = d.Int32(b, i, "CoordinatorEpoch")
 	return i

@@ -46,9 +46,11 @@ type EndTxnRequest struct {
 	ProducerEpoch int16
 
 	// True to commit the transaction, false to abort it.
+	//
+	// Set it to true to keep the transaction's records.
 	Committed bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewEndTxnRequest returns an EndTxnRequest with all fields set to their
@@ -72,6 +74,10 @@ func (*EndTxnRequest) Info() kwire.Info { return endTxnRequestInfo }
 // SetDefaults sets all fields to their defaults.
 func (m *EndTxnRequest) SetDefaults() { *m = EndTxnRequest{} }
 
+// NewResponse returns the response to this request: an EndTxnResponse with all
+// fields set to their defaults.
+func (*EndTxnRequest) NewResponse() *EndTxnResponse { return NewEndTxnResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *EndTxnRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 5 {
@@ -88,7 +94,7 @@ func (m *EndTxnRequest) EncodedSize(version int16) (int, error) { return codec.E
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *EndTxnRequest) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *EndTxnRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&endTxnRequestInfo, version, m == nil)
@@ -100,28 +106,37 @@ func (m *EndTxnRequest) DecodeWith(src []byte, version int16, flags kwire.Decode
 	return d.End(src, i, &endTxnRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *EndTxnRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 2 {
+	if version <= 2 { // not flexible
 		b = append(e.ClassicStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
+
 		b = codec.Extend(b, 11)
 		p := b[len(b)-11:]
 		binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
 		binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
 		p[10] = codec.BoolByte(m.Committed)
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = append(e.CompactStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
+
 	b = codec.Extend(b, 11)
 	p := b[len(b)-11:]
 	binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
 	binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
 	p[10] = codec.BoolByte(m.Committed)
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *EndTxnRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 3)
 	i = d.String(b, i, form, &m.TransactionalId, "TransactionalId")

@@ -48,16 +48,16 @@ type EndTxnResponse struct {
 	// Producer ID for the next transaction. It changes when all epochs of the
 	// old one are used (KIP-890). -1 with an error.
 	//
-	// Versions 5+ (omitted in others), default -1.
+	// Versions 5+ (silently omitted in others), default -1.
 	ProducerId int64
 
 	// Epoch to use with that producer ID in the next transaction (KIP-890); -1
 	// with an error.
 	//
-	// Versions 5+ (omitted in others), default -1.
+	// Versions 5+ (silently omitted in others), default -1.
 	ProducerEpoch int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewEndTxnResponse returns an EndTxnResponse with all fields set to their
@@ -109,7 +109,7 @@ func (m *EndTxnResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *EndTxnResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&endTxnResponseInfo, version, m == nil)
@@ -120,30 +120,38 @@ func (m *EndTxnResponse) DecodeWith(src []byte, version int16, flags kwire.Decod
 	return d.End(src, i, &endTxnResponseInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *EndTxnResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 2 {
+	if version <= 2 { // not flexible
 		b = codec.Extend(b, 6)
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 		binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	if version >= 5 {
 		b = codec.Extend(b, 10)
 		p = b[len(b)-10:]
 		binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
 		binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *EndTxnResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 3)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")

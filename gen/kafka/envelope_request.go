@@ -33,7 +33,7 @@ type EnvelopeRequest struct {
 	// IPv6.
 	ClientHostAddress []byte
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewEnvelopeRequest returns an EnvelopeRequest with all fields set to their
@@ -64,6 +64,10 @@ func (m *EnvelopeRequest) SetDefaults() {
 		RequestPrincipal: []byte{},
 	}
 }
+
+// NewResponse returns the response to this request: an EnvelopeResponse with
+// all fields set to their defaults.
+func (*EnvelopeRequest) NewResponse() *EnvelopeResponse { return NewEnvelopeResponse() }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *EnvelopeRequest) Encode(dst []byte, version int16) ([]byte, error) {
@@ -97,7 +101,7 @@ func (m *EnvelopeRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *EnvelopeRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&envelopeRequestInfo, version, m == nil)
@@ -108,6 +112,7 @@ func (m *EnvelopeRequest) DecodeWith(src []byte, version int16, flags kwire.Deco
 	return d.End(src, i, &envelopeRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *EnvelopeRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.RequestData))
 	b = e.Content(b, m.RequestData)
@@ -118,6 +123,8 @@ func (m *EnvelopeRequest) encode(e *codec.Encoder, b []byte, version int16) []by
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *EnvelopeRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactBytes(b, i, codec.Compact, &m.RequestData, "RequestData")
 	i = d.CompactBytes(b, i, codec.Compact|codec.Nullable, &m.RequestPrincipal, "RequestPrincipal")

@@ -29,7 +29,7 @@ type EnvelopeResponse struct {
 	// request was handled, even if ResponseData contains an error.
 	ErrorCode kerror.Code
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewEnvelopeResponse returns an EnvelopeResponse with all fields set to their
@@ -84,7 +84,7 @@ func (m *EnvelopeResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *EnvelopeResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&envelopeResponseInfo, version, m == nil)
@@ -95,6 +95,7 @@ func (m *EnvelopeResponse) DecodeWith(src []byte, version int16, flags kwire.Dec
 	return d.End(src, i, &envelopeResponseInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *EnvelopeResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.ResponseData))
 	b = e.Content(b, m.ResponseData)
@@ -102,6 +103,8 @@ func (m *EnvelopeResponse) encode(e *codec.Encoder, b []byte, version int16) []b
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *EnvelopeResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactBytes(b, i, codec.Compact|codec.Nullable, &m.ResponseData, "ResponseData")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")

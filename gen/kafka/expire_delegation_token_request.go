@@ -31,9 +31,11 @@ type ExpireDelegationTokenRequest struct {
 
 	// Time until the token expires, in milliseconds from now, limited by its
 	// maximum lifetime; with a negative value it expires at once.
+	//
+	// The default, 0, expires the token now. To expire it later, set the delay.
 	ExpiryTimePeriodMs int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewExpireDelegationTokenRequest returns an ExpireDelegationTokenRequest with
@@ -58,6 +60,12 @@ func (*ExpireDelegationTokenRequest) Info() kwire.Info { return expireDelegation
 
 // SetDefaults sets all fields to their defaults.
 func (m *ExpireDelegationTokenRequest) SetDefaults() { *m = ExpireDelegationTokenRequest{} }
+
+// NewResponse returns the response to this request: an
+// ExpireDelegationTokenResponse with all fields set to their defaults.
+func (*ExpireDelegationTokenRequest) NewResponse() *ExpireDelegationTokenResponse {
+	return NewExpireDelegationTokenResponse()
+}
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ExpireDelegationTokenRequest) Encode(dst []byte, version int16) ([]byte, error) {
@@ -91,7 +99,7 @@ func (m *ExpireDelegationTokenRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ExpireDelegationTokenRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&expireDelegationTokenRequestInfo, version, m == nil)
@@ -102,8 +110,9 @@ func (m *ExpireDelegationTokenRequest) DecodeWith(src []byte, version int16, fla
 	return d.End(src, i, &expireDelegationTokenRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ExpireDelegationTokenRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = codec.AppendClassicLen(b, len(m.Hmac))
 		b = e.Content(b, m.Hmac)
 		b = binary.BigEndian.AppendUint64(b, uint64(m.ExpiryTimePeriodMs))
@@ -112,12 +121,16 @@ func (m *ExpireDelegationTokenRequest) encode(e *codec.Encoder, b []byte, versio
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.AppendCompactLen(b, len(m.Hmac))
 	b = e.Content(b, m.Hmac)
 	b = binary.BigEndian.AppendUint64(b, uint64(m.ExpiryTimePeriodMs))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ExpireDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
 	i = d.Bytes(b, i, form, &m.Hmac, "Hmac")

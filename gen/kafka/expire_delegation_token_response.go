@@ -38,7 +38,7 @@ type ExpireDelegationTokenResponse struct {
 	// was exceeded.
 	ThrottleTimeMs int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewExpireDelegationTokenResponse returns an ExpireDelegationTokenResponse
@@ -83,7 +83,7 @@ func (m *ExpireDelegationTokenResponse) Decode(src []byte, version int16) error 
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ExpireDelegationTokenResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&expireDelegationTokenResponseInfo, version, m == nil)
@@ -94,26 +94,33 @@ func (m *ExpireDelegationTokenResponse) DecodeWith(src []byte, version int16, fl
 	return d.End(src, i, &expireDelegationTokenResponseInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ExpireDelegationTokenResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = codec.Extend(b, 14)
 		p := b[len(b)-14:]
 		binary.BigEndian.PutUint16(p, uint16(m.ErrorCode))
 		binary.BigEndian.PutUint64(p[2:], uint64(m.ExpiryTimestampMs))
 		binary.BigEndian.PutUint32(p[10:], uint32(m.ThrottleTimeMs))
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.Extend(b, 14)
 	p := b[len(b)-14:]
 	binary.BigEndian.PutUint16(p, uint16(m.ErrorCode))
 	binary.BigEndian.PutUint64(p[2:], uint64(m.ExpiryTimestampMs))
 	binary.BigEndian.PutUint32(p[10:], uint32(m.ThrottleTimeMs))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ExpireDelegationTokenResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")

@@ -2,2783 +2,3473 @@
 
 package kafka
 
-import "github.com/kgen-go/kgen/kwire"
-
 // The linker omits the methods below if a program does not use them.
 //
-// Find methods use linear search. For many lookups in a long array, use a map.
+// Each field has its name and type as in the schema, its versions, and options:
+//
+//	null=7+      the versions in which it is nullable
+//	tag0=12+     its tag, and the versions in which it is tagged
+//	flexible=2+  its flexible versions, if they differ from those of the message
+//	entity=x     its entity type
+//	key          it is a map key
+//	ignorable    it is omitted without an error in versions that lack it
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AbortedTxn) SchemaFacts() string {
-	return `
-AbortedTxn: ProducerId int64 0+; FirstOffset int64 0+; LastOffset int64 0+; LastStableOffset int64 0+`
+	return "" +
+		"\nAbortedTxn:" +
+		" ProducerId int64 0+" +
+		"; FirstOffset int64 0+" +
+		"; LastOffset int64 0+" +
+		"; LastStableOffset int64 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AddOffsetsToTxnRequest) SchemaFacts() string {
-	return `
-AddOffsetsToTxnRequest: TransactionalId string 0+ entity=transactionalId; ProducerId int64 0+ entity=producerId; ProducerEpoch int16 0+; GroupId string 0+ entity=groupId`
-}
-
-// NewResponse returns the response to this request: an AddOffsetsToTxnResponse
-// with all fields set to their defaults.
-func (*AddOffsetsToTxnRequest) NewResponse() *AddOffsetsToTxnResponse {
-	return NewAddOffsetsToTxnResponse()
+	return "" +
+		"\nAddOffsetsToTxnRequest:" +
+		" TransactionalId string 0+ entity=transactionalId" +
+		"; ProducerId int64 0+ entity=producerId" +
+		"; ProducerEpoch int16 0+" +
+		"; GroupId string 0+ entity=groupId"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AddOffsetsToTxnResponse) SchemaFacts() string {
-	return `
-AddOffsetsToTxnResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+`
+	return "" +
+		"\nAddOffsetsToTxnResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AddPartitionsToTxnRequest) SchemaFacts() string {
-	return `
-AddPartitionsToTxnRequest: Transactions []AddPartitionsToTxnTransaction 4+; V3AndBelowTransactionalId string 0-3 entity=transactionalId; V3AndBelowProducerId int64 0-3 entity=producerId; V3AndBelowProducerEpoch int16 0-3; V3AndBelowTopics []AddPartitionsToTxnTopic 0-3
-AddPartitionsToTxnTransaction: TransactionalId string 4+ entity=transactionalId key; ProducerId int64 4+ entity=producerId; ProducerEpoch int16 4+; VerifyOnly bool 4+; Topics []AddPartitionsToTxnTopic 4+
-AddPartitionsToTxnTopic: Name string 0+ entity=topicName key; Partitions []int32 0+`
-}
+	return "" +
+		"\nAddPartitionsToTxnRequest:" +
+		" Transactions []AddPartitionsToTxnTransaction 4+" +
+		"; V3AndBelowTransactionalId string 0-3 entity=transactionalId" +
+		"; V3AndBelowProducerId int64 0-3 entity=producerId" +
+		"; V3AndBelowProducerEpoch int16 0-3" +
+		"; V3AndBelowTopics []AddPartitionsToTxnTopic 0-3" +
 
-// NewResponse returns the response to this request: an
-// AddPartitionsToTxnResponse with all fields set to their defaults.
-func (*AddPartitionsToTxnRequest) NewResponse() *AddPartitionsToTxnResponse {
-	return NewAddPartitionsToTxnResponse()
-}
+		"\nAddPartitionsToTxnTransaction:" +
+		" TransactionalId string 4+ entity=transactionalId key" +
+		"; ProducerId int64 4+ entity=producerId" +
+		"; ProducerEpoch int16 4+" +
+		"; VerifyOnly bool 4+" +
+		"; Topics []AddPartitionsToTxnTopic 4+" +
 
-// FindTransaction returns the first element of Transactions with the given
-// key, or nil if there is none.
-func (m *AddPartitionsToTxnRequest) FindTransaction(transactionalId string) *AddPartitionsToTxnRequestTransaction {
-	for i := range m.Transactions {
-		if e := &m.Transactions[i]; e.TransactionalId == transactionalId {
-			return e
-		}
-	}
-	return nil
-}
-
-// FindV3AndBelowTopic returns the first element of V3AndBelowTopics with the
-// given key, or nil if there is none.
-func (m *AddPartitionsToTxnRequest) FindV3AndBelowTopic(name string) *AddPartitionsToTxnRequestTopic {
-	for i := range m.V3AndBelowTopics {
-		if e := &m.V3AndBelowTopics[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
-}
-
-// FindTopic returns the first element of Topics with the given key, or nil if
-// there is none.
-func (m *AddPartitionsToTxnRequestTransaction) FindTopic(name string) *AddPartitionsToTxnRequestTopic {
-	for i := range m.Topics {
-		if e := &m.Topics[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
+		"\nAddPartitionsToTxnTopic:" +
+		" Name string 0+ entity=topicName key" +
+		"; Partitions []int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AddPartitionsToTxnResponse) SchemaFacts() string {
-	return `
-AddPartitionsToTxnResponse: ThrottleTimeMs int32 0+; ErrorCode int16 4+ ignorable; ResultsByTransaction []AddPartitionsToTxnResult 4+; ResultsByTopicV3AndBelow []AddPartitionsToTxnTopicResult 0-3
-AddPartitionsToTxnResult: TransactionalId string 4+ entity=transactionalId key; TopicResults []AddPartitionsToTxnTopicResult 4+
-AddPartitionsToTxnTopicResult: Name string 0+ entity=topicName key; ResultsByPartition []AddPartitionsToTxnPartitionResult 0+
-AddPartitionsToTxnPartitionResult: PartitionIndex int32 0+ key; PartitionErrorCode int16 0+`
-}
+	return "" +
+		"\nAddPartitionsToTxnResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 4+ ignorable" +
+		"; ResultsByTransaction []AddPartitionsToTxnResult 4+" +
+		"; ResultsByTopicV3AndBelow []AddPartitionsToTxnTopicResult 0-3" +
 
-// FindResultsByTransaction returns the first element of ResultsByTransaction
-// with the given key, or nil if there is none.
-func (m *AddPartitionsToTxnResponse) FindResultsByTransaction(transactionalId string) *AddPartitionsToTxnResponseResult {
-	for i := range m.ResultsByTransaction {
-		if e := &m.ResultsByTransaction[i]; e.TransactionalId == transactionalId {
-			return e
-		}
-	}
-	return nil
-}
+		"\nAddPartitionsToTxnResult:" +
+		" TransactionalId string 4+ entity=transactionalId key" +
+		"; TopicResults []AddPartitionsToTxnTopicResult 4+" +
 
-// FindResultsByTopicV3AndBelow returns the first element of
-// ResultsByTopicV3AndBelow with the given key, or nil if there is none.
-func (m *AddPartitionsToTxnResponse) FindResultsByTopicV3AndBelow(name string) *AddPartitionsToTxnResponseTopicResult {
-	for i := range m.ResultsByTopicV3AndBelow {
-		if e := &m.ResultsByTopicV3AndBelow[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
-}
+		"\nAddPartitionsToTxnTopicResult:" +
+		" Name string 0+ entity=topicName key" +
+		"; ResultsByPartition []AddPartitionsToTxnPartitionResult 0+" +
 
-// FindTopicResult returns the first element of TopicResults with the given
-// key, or nil if there is none.
-func (m *AddPartitionsToTxnResponseResult) FindTopicResult(name string) *AddPartitionsToTxnResponseTopicResult {
-	for i := range m.TopicResults {
-		if e := &m.TopicResults[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
-}
-
-// FindResultsByPartition returns the first element of ResultsByPartition with
-// the given key, or nil if there is none.
-func (m *AddPartitionsToTxnResponseTopicResult) FindResultsByPartition(partitionIndex int32) *AddPartitionsToTxnResponsePartitionResult {
-	for i := range m.ResultsByPartition {
-		if e := &m.ResultsByPartition[i]; e.PartitionIndex == partitionIndex {
-			return e
-		}
-	}
-	return nil
+		"\nAddPartitionsToTxnPartitionResult:" +
+		" PartitionIndex int32 0+ key" +
+		"; PartitionErrorCode int16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AddRaftVoterRequest) SchemaFacts() string {
-	return `
-AddRaftVoterRequest: ClusterId string 0+ null=0+; TimeoutMs int32 0+; VoterId int32 0+; VoterDirectoryId uuid 0+; Listeners []Listener 0+; AckWhenCommitted bool 1+
-Listener: Name string 0+ key; Host string 0+; Port uint16 0+`
-}
+	return "" +
+		"\nAddRaftVoterRequest:" +
+		" ClusterId string 0+ null=0+" +
+		"; TimeoutMs int32 0+" +
+		"; VoterId int32 0+" +
+		"; VoterDirectoryId uuid 0+" +
+		"; Listeners []Listener 0+" +
+		"; AckWhenCommitted bool 1+" +
 
-// NewResponse returns the response to this request: an AddRaftVoterResponse
-// with all fields set to their defaults.
-func (*AddRaftVoterRequest) NewResponse() *AddRaftVoterResponse { return NewAddRaftVoterResponse() }
-
-// FindListener returns the first element of Listeners with the given key, or
-// nil if there is none.
-func (m *AddRaftVoterRequest) FindListener(name string) *AddRaftVoterRequestListener {
-	for i := range m.Listeners {
-		if e := &m.Listeners[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
+		"\nListener:" +
+		" Name string 0+ key" +
+		"; Host string 0+" +
+		"; Port uint16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AddRaftVoterResponse) SchemaFacts() string {
-	return `
-AddRaftVoterResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+ ignorable`
+	return "" +
+		"\nAddRaftVoterResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+ ignorable"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AllocateProducerIdsRequest) SchemaFacts() string {
-	return `
-AllocateProducerIdsRequest: BrokerId int32 0+ entity=brokerId; BrokerEpoch int64 0+`
-}
-
-// NewResponse returns the response to this request: an
-// AllocateProducerIdsResponse with all fields set to their defaults.
-func (*AllocateProducerIdsRequest) NewResponse() *AllocateProducerIdsResponse {
-	return NewAllocateProducerIdsResponse()
+	return "" +
+		"\nAllocateProducerIdsRequest:" +
+		" BrokerId int32 0+ entity=brokerId" +
+		"; BrokerEpoch int64 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AllocateProducerIdsResponse) SchemaFacts() string {
-	return `
-AllocateProducerIdsResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; ProducerIdStart int64 0+ entity=producerId; ProducerIdLen int32 0+`
+	return "" +
+		"\nAllocateProducerIdsResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ProducerIdStart int64 0+ entity=producerId" +
+		"; ProducerIdLen int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AlterClientQuotasRequest) SchemaFacts() string {
-	return `
-AlterClientQuotasRequest: Entries []EntryData 0+; ValidateOnly bool 0+
-EntryData: Entity []EntityData 0+; Ops []OpData 0+
-EntityData: EntityType string 0+; EntityName string 0+ null=0+
-OpData: Key string 0+; Value float64 0+; Remove bool 0+`
-}
+	return "" +
+		"\nAlterClientQuotasRequest:" +
+		" Entries []EntryData 0+" +
+		"; ValidateOnly bool 0+" +
 
-// NewResponse returns the response to this request: an
-// AlterClientQuotasResponse with all fields set to their defaults.
-func (*AlterClientQuotasRequest) NewResponse() *AlterClientQuotasResponse {
-	return NewAlterClientQuotasResponse()
+		"\nEntryData:" +
+		" Entity []EntityData 0+" +
+		"; Ops []OpData 0+" +
+
+		"\nEntityData:" +
+		" EntityType string 0+" +
+		"; EntityName string 0+ null=0+" +
+
+		"\nOpData:" +
+		" Key string 0+" +
+		"; Value float64 0+" +
+		"; Remove bool 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AlterClientQuotasResponse) SchemaFacts() string {
-	return `
-AlterClientQuotasResponse: ThrottleTimeMs int32 0+; Entries []EntryData 0+
-EntryData: ErrorCode int16 0+; ErrorMessage string 0+ null=0+; Entity []EntityData 0+
-EntityData: EntityType string 0+; EntityName string 0+ null=0+`
+	return "" +
+		"\nAlterClientQuotasResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; Entries []EntryData 0+" +
+
+		"\nEntryData:" +
+		" ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+" +
+		"; Entity []EntityData 0+" +
+
+		"\nEntityData:" +
+		" EntityType string 0+" +
+		"; EntityName string 0+ null=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AlterConfigsRequest) SchemaFacts() string {
-	return `
-AlterConfigsRequest: Resources []AlterConfigsResource 0+; ValidateOnly bool 0+
-AlterConfigsResource: ResourceType int8 0+ key; ResourceName string 0+ key; Configs []AlterableConfig 0+
-AlterableConfig: Name string 0+ key; Value string 0+ null=0+`
-}
+	return "" +
+		"\nAlterConfigsRequest:" +
+		" Resources []AlterConfigsResource 0+" +
+		"; ValidateOnly bool 0+" +
 
-// NewResponse returns the response to this request: an AlterConfigsResponse
-// with all fields set to their defaults.
-func (*AlterConfigsRequest) NewResponse() *AlterConfigsResponse { return NewAlterConfigsResponse() }
+		"\nAlterConfigsResource:" +
+		" ResourceType int8 0+ key" +
+		"; ResourceName string 0+ key" +
+		"; Configs []AlterableConfig 0+" +
 
-// FindResource returns the first element of Resources with the given key, or
-// nil if there is none.
-func (m *AlterConfigsRequest) FindResource(resourceType int8, resourceName string) *AlterConfigsRequestResource {
-	for i := range m.Resources {
-		if e := &m.Resources[i]; e.ResourceType == resourceType && e.ResourceName == resourceName {
-			return e
-		}
-	}
-	return nil
-}
-
-// FindConfig returns the first element of Configs with the given key, or nil
-// if there is none.
-func (m *AlterConfigsRequestResource) FindConfig(name string) *AlterConfigsRequestAlterableConfig {
-	for i := range m.Configs {
-		if e := &m.Configs[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
+		"\nAlterableConfig:" +
+		" Name string 0+ key" +
+		"; Value string 0+ null=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AlterConfigsResponse) SchemaFacts() string {
-	return `
-AlterConfigsResponse: ThrottleTimeMs int32 0+; Responses []AlterConfigsResourceResponse 0+
-AlterConfigsResourceResponse: ErrorCode int16 0+; ErrorMessage string 0+ null=0+; ResourceType int8 0+; ResourceName string 0+`
+	return "" +
+		"\nAlterConfigsResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; Responses []AlterConfigsResourceResponse 0+" +
+
+		"\nAlterConfigsResourceResponse:" +
+		" ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+" +
+		"; ResourceType int8 0+" +
+		"; ResourceName string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AlterPartitionReassignmentsRequest) SchemaFacts() string {
-	return `
-AlterPartitionReassignmentsRequest: TimeoutMs int32 0+; AllowReplicationFactorChange bool 1+; Topics []ReassignableTopic 0+
-ReassignableTopic: Name string 0+ entity=topicName; Partitions []ReassignablePartition 0+
-ReassignablePartition: PartitionIndex int32 0+; Replicas []int32 0+ null=0+ entity=brokerId`
-}
+	return "" +
+		"\nAlterPartitionReassignmentsRequest:" +
+		" TimeoutMs int32 0+" +
+		"; AllowReplicationFactorChange bool 1+" +
+		"; Topics []ReassignableTopic 0+" +
 
-// NewResponse returns the response to this request: an
-// AlterPartitionReassignmentsResponse with all fields set to their defaults.
-func (*AlterPartitionReassignmentsRequest) NewResponse() *AlterPartitionReassignmentsResponse {
-	return NewAlterPartitionReassignmentsResponse()
+		"\nReassignableTopic:" +
+		" Name string 0+ entity=topicName" +
+		"; Partitions []ReassignablePartition 0+" +
+
+		"\nReassignablePartition:" +
+		" PartitionIndex int32 0+" +
+		"; Replicas []int32 0+ null=0+ entity=brokerId"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AlterPartitionReassignmentsResponse) SchemaFacts() string {
-	return `
-AlterPartitionReassignmentsResponse: ThrottleTimeMs int32 0+; AllowReplicationFactorChange bool 1+ ignorable; ErrorCode int16 0+; ErrorMessage string 0+ null=0+; Responses []ReassignableTopicResponse 0+
-ReassignableTopicResponse: Name string 0+ entity=topicName; Partitions []ReassignablePartitionResponse 0+
-ReassignablePartitionResponse: PartitionIndex int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+`
+	return "" +
+		"\nAlterPartitionReassignmentsResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; AllowReplicationFactorChange bool 1+ ignorable" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+" +
+		"; Responses []ReassignableTopicResponse 0+" +
+
+		"\nReassignableTopicResponse:" +
+		" Name string 0+ entity=topicName" +
+		"; Partitions []ReassignablePartitionResponse 0+" +
+
+		"\nReassignablePartitionResponse:" +
+		" PartitionIndex int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AlterPartitionRequest) SchemaFacts() string {
-	return `
-AlterPartitionRequest: BrokerId int32 2+ entity=brokerId; BrokerEpoch int64 2+; Topics []TopicData 2+
-TopicData: TopicId uuid 2+ ignorable; Partitions []PartitionData 2+
-PartitionData: PartitionIndex int32 2+; LeaderEpoch int32 2+; NewIsr []int32 2 entity=brokerId; NewIsrWithEpochs []BrokerState 3+; LeaderRecoveryState int8 2+; PartitionEpoch int32 2+
-BrokerState: BrokerId int32 3+ entity=brokerId; BrokerEpoch int64 3+`
-}
+	return "" +
+		"\nAlterPartitionRequest:" +
+		" BrokerId int32 2+ entity=brokerId" +
+		"; BrokerEpoch int64 2+" +
+		"; Topics []TopicData 2+" +
 
-// NewResponse returns the response to this request: an AlterPartitionResponse
-// with all fields set to their defaults.
-func (*AlterPartitionRequest) NewResponse() *AlterPartitionResponse {
-	return NewAlterPartitionResponse()
+		"\nTopicData:" +
+		" TopicId uuid 2+ ignorable" +
+		"; Partitions []PartitionData 2+" +
+
+		"\nPartitionData:" +
+		" PartitionIndex int32 2+" +
+		"; LeaderEpoch int32 2+" +
+		"; NewIsr []int32 2 entity=brokerId" +
+		"; NewIsrWithEpochs []BrokerState 3+" +
+		"; LeaderRecoveryState int8 2+" +
+		"; PartitionEpoch int32 2+" +
+
+		"\nBrokerState:" +
+		" BrokerId int32 3+ entity=brokerId" +
+		"; BrokerEpoch int64 3+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AlterPartitionResponse) SchemaFacts() string {
-	return `
-AlterPartitionResponse: ThrottleTimeMs int32 2+; ErrorCode int16 2+; Topics []TopicData 2+
-TopicData: TopicId uuid 2+ ignorable; Partitions []PartitionData 2+
-PartitionData: PartitionIndex int32 2+; ErrorCode int16 2+; LeaderId int32 2+ entity=brokerId; LeaderEpoch int32 2+; Isr []int32 2+ entity=brokerId; LeaderRecoveryState int8 2+ ignorable; PartitionEpoch int32 2+`
+	return "" +
+		"\nAlterPartitionResponse:" +
+		" ThrottleTimeMs int32 2+" +
+		"; ErrorCode int16 2+" +
+		"; Topics []TopicData 2+" +
+
+		"\nTopicData:" +
+		" TopicId uuid 2+ ignorable" +
+		"; Partitions []PartitionData 2+" +
+
+		"\nPartitionData:" +
+		" PartitionIndex int32 2+" +
+		"; ErrorCode int16 2+" +
+		"; LeaderId int32 2+ entity=brokerId" +
+		"; LeaderEpoch int32 2+" +
+		"; Isr []int32 2+ entity=brokerId" +
+		"; LeaderRecoveryState int8 2+ ignorable" +
+		"; PartitionEpoch int32 2+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AlterReplicaLogDirsRequest) SchemaFacts() string {
-	return `
-AlterReplicaLogDirsRequest: Dirs []AlterReplicaLogDir 1+
-AlterReplicaLogDir: Path string 1+ key; Topics []AlterReplicaLogDirTopic 1+
-AlterReplicaLogDirTopic: Name string 1+ entity=topicName key; Partitions []int32 1+`
-}
+	return "" +
+		"\nAlterReplicaLogDirsRequest:" +
+		" Dirs []AlterReplicaLogDir 1+" +
 
-// NewResponse returns the response to this request: an
-// AlterReplicaLogDirsResponse with all fields set to their defaults.
-func (*AlterReplicaLogDirsRequest) NewResponse() *AlterReplicaLogDirsResponse {
-	return NewAlterReplicaLogDirsResponse()
-}
+		"\nAlterReplicaLogDir:" +
+		" Path string 1+ key" +
+		"; Topics []AlterReplicaLogDirTopic 1+" +
 
-// FindDir returns the first element of Dirs with the given key, or nil if
-// there is none.
-func (m *AlterReplicaLogDirsRequest) FindDir(path string) *AlterReplicaLogDirsRequestAlterReplicaLogDir {
-	for i := range m.Dirs {
-		if e := &m.Dirs[i]; e.Path == path {
-			return e
-		}
-	}
-	return nil
-}
-
-// FindTopic returns the first element of Topics with the given key, or nil if
-// there is none.
-func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) FindTopic(name string) *AlterReplicaLogDirsRequestAlterReplicaLogDirTopic {
-	for i := range m.Topics {
-		if e := &m.Topics[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
+		"\nAlterReplicaLogDirTopic:" +
+		" Name string 1+ entity=topicName key" +
+		"; Partitions []int32 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AlterReplicaLogDirsResponse) SchemaFacts() string {
-	return `
-AlterReplicaLogDirsResponse: ThrottleTimeMs int32 1+; Results []AlterReplicaLogDirTopicResult 1+
-AlterReplicaLogDirTopicResult: TopicName string 1+ entity=topicName; Partitions []AlterReplicaLogDirPartitionResult 1+
-AlterReplicaLogDirPartitionResult: PartitionIndex int32 1+; ErrorCode int16 1+`
+	return "" +
+		"\nAlterReplicaLogDirsResponse:" +
+		" ThrottleTimeMs int32 1+" +
+		"; Results []AlterReplicaLogDirTopicResult 1+" +
+
+		"\nAlterReplicaLogDirTopicResult:" +
+		" TopicName string 1+ entity=topicName" +
+		"; Partitions []AlterReplicaLogDirPartitionResult 1+" +
+
+		"\nAlterReplicaLogDirPartitionResult:" +
+		" PartitionIndex int32 1+" +
+		"; ErrorCode int16 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AlterShareGroupOffsetsRequest) SchemaFacts() string {
-	return `
-AlterShareGroupOffsetsRequest: GroupId string 0+ entity=groupId; Topics []AlterShareGroupOffsetsRequestTopic 0+
-AlterShareGroupOffsetsRequestTopic: TopicName string 0+ entity=topicName key; Partitions []AlterShareGroupOffsetsRequestPartition 0+
-AlterShareGroupOffsetsRequestPartition: PartitionIndex int32 0+; StartOffset int64 0+`
-}
+	return "" +
+		"\nAlterShareGroupOffsetsRequest:" +
+		" GroupId string 0+ entity=groupId" +
+		"; Topics []AlterShareGroupOffsetsRequestTopic 0+" +
 
-// NewResponse returns the response to this request: an
-// AlterShareGroupOffsetsResponse with all fields set to their defaults.
-func (*AlterShareGroupOffsetsRequest) NewResponse() *AlterShareGroupOffsetsResponse {
-	return NewAlterShareGroupOffsetsResponse()
-}
+		"\nAlterShareGroupOffsetsRequestTopic:" +
+		" TopicName string 0+ entity=topicName key" +
+		"; Partitions []AlterShareGroupOffsetsRequestPartition 0+" +
 
-// FindTopic returns the first element of Topics with the given key, or nil if
-// there is none.
-func (m *AlterShareGroupOffsetsRequest) FindTopic(topicName string) *AlterShareGroupOffsetsRequestTopic {
-	for i := range m.Topics {
-		if e := &m.Topics[i]; e.TopicName == topicName {
-			return e
-		}
-	}
-	return nil
+		"\nAlterShareGroupOffsetsRequestPartition:" +
+		" PartitionIndex int32 0+" +
+		"; StartOffset int64 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AlterShareGroupOffsetsResponse) SchemaFacts() string {
-	return `
-AlterShareGroupOffsetsResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+; Responses []AlterShareGroupOffsetsResponseTopic 0+
-AlterShareGroupOffsetsResponseTopic: TopicName string 0+ entity=topicName key; TopicId uuid 0+; Partitions []AlterShareGroupOffsetsResponsePartition 0+
-AlterShareGroupOffsetsResponsePartition: PartitionIndex int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+`
-}
+	return "" +
+		"\nAlterShareGroupOffsetsResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+" +
+		"; Responses []AlterShareGroupOffsetsResponseTopic 0+" +
 
-// FindResponse returns the first element of Responses with the given key, or
-// nil if there is none.
-func (m *AlterShareGroupOffsetsResponse) FindResponse(topicName string) *AlterShareGroupOffsetsResponseTopic {
-	for i := range m.Responses {
-		if e := &m.Responses[i]; e.TopicName == topicName {
-			return e
-		}
-	}
-	return nil
+		"\nAlterShareGroupOffsetsResponseTopic:" +
+		" TopicName string 0+ entity=topicName key" +
+		"; TopicId uuid 0+" +
+		"; Partitions []AlterShareGroupOffsetsResponsePartition 0+" +
+
+		"\nAlterShareGroupOffsetsResponsePartition:" +
+		" PartitionIndex int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AlterUserScramCredentialsRequest) SchemaFacts() string {
-	return `
-AlterUserScramCredentialsRequest: Deletions []ScramCredentialDeletion 0+; Upsertions []ScramCredentialUpsertion 0+
-ScramCredentialDeletion: Name string 0+; Mechanism int8 0+
-ScramCredentialUpsertion: Name string 0+; Mechanism int8 0+; Iterations int32 0+; Salt bytes 0+; SaltedPassword bytes 0+`
-}
+	return "" +
+		"\nAlterUserScramCredentialsRequest:" +
+		" Deletions []ScramCredentialDeletion 0+" +
+		"; Upsertions []ScramCredentialUpsertion 0+" +
 
-// NewResponse returns the response to this request: an
-// AlterUserScramCredentialsResponse with all fields set to their defaults.
-func (*AlterUserScramCredentialsRequest) NewResponse() *AlterUserScramCredentialsResponse {
-	return NewAlterUserScramCredentialsResponse()
+		"\nScramCredentialDeletion:" +
+		" Name string 0+" +
+		"; Mechanism int8 0+" +
+
+		"\nScramCredentialUpsertion:" +
+		" Name string 0+" +
+		"; Mechanism int8 0+" +
+		"; Iterations int32 0+" +
+		"; Salt bytes 0+" +
+		"; SaltedPassword bytes 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AlterUserScramCredentialsResponse) SchemaFacts() string {
-	return `
-AlterUserScramCredentialsResponse: ThrottleTimeMs int32 0+; Results []AlterUserScramCredentialsResult 0+
-AlterUserScramCredentialsResult: User string 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+`
+	return "" +
+		"\nAlterUserScramCredentialsResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; Results []AlterUserScramCredentialsResult 0+" +
+
+		"\nAlterUserScramCredentialsResult:" +
+		" User string 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ApiVersionsRequest) SchemaFacts() string {
-	return `
-ApiVersionsRequest: ClientSoftwareName string 3+ ignorable; ClientSoftwareVersion string 3+ ignorable; ClusterId string 5+ null=5+ ignorable; NodeId int32 5+ ignorable`
+	return "" +
+		"\nApiVersionsRequest:" +
+		" ClientSoftwareName string 3+ ignorable" +
+		"; ClientSoftwareVersion string 3+ ignorable" +
+		"; ClusterId string 5+ null=5+ ignorable" +
+		"; NodeId int32 5+ ignorable"
 }
-
-// NewResponse returns the response to this request: an ApiVersionsResponse
-// with all fields set to their defaults.
-func (*ApiVersionsRequest) NewResponse() *ApiVersionsResponse { return NewApiVersionsResponse() }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ApiVersionsResponse) SchemaFacts() string {
-	return `
-ApiVersionsResponse: ErrorCode int16 0+; ApiKeys []ApiVersion 0+; ThrottleTimeMs int32 1+ ignorable; SupportedFeatures []SupportedFeatureKey 3+ tag0=3+ ignorable; FinalizedFeaturesEpoch int64 3+ tag1=3+ ignorable; FinalizedFeatures []FinalizedFeatureKey 3+ tag2=3+ ignorable; ZkMigrationReady bool 3+ tag3=3+ ignorable
-ApiVersion: ApiKey int16 0+ key; MinVersion int16 0+; MaxVersion int16 0+
-SupportedFeatureKey: Name string 3+ key; MinVersion int16 3+; MaxVersion int16 3+
-FinalizedFeatureKey: Name string 3+ key; MaxVersionLevel int16 3+; MinVersionLevel int16 3+`
-}
+	return "" +
+		"\nApiVersionsResponse:" +
+		" ErrorCode int16 0+" +
+		"; ApiKeys []ApiVersion 0+" +
+		"; ThrottleTimeMs int32 1+ ignorable" +
+		"; SupportedFeatures []SupportedFeatureKey 3+ tag0=3+ ignorable" +
+		"; FinalizedFeaturesEpoch int64 3+ tag1=3+ ignorable" +
+		"; FinalizedFeatures []FinalizedFeatureKey 3+ tag2=3+ ignorable" +
+		"; ZkMigrationReady bool 3+ tag3=3+ ignorable" +
 
-// FindApiKey returns the first element of ApiKeys with the given key, or nil
-// if there is none.
-func (m *ApiVersionsResponse) FindApiKey(apiKey int16) *ApiVersionsResponseApiVersion {
-	for i := range m.ApiKeys {
-		if e := &m.ApiKeys[i]; e.ApiKey == apiKey {
-			return e
-		}
-	}
-	return nil
-}
+		"\nApiVersion:" +
+		" ApiKey int16 0+ key" +
+		"; MinVersion int16 0+" +
+		"; MaxVersion int16 0+" +
 
-// FindSupportedFeature returns the first element of SupportedFeatures with the
-// given key, or nil if there is none.
-func (m *ApiVersionsResponse) FindSupportedFeature(name string) *ApiVersionsResponseSupportedFeatureKey {
-	for i := range m.SupportedFeatures {
-		if e := &m.SupportedFeatures[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
-}
+		"\nSupportedFeatureKey:" +
+		" Name string 3+ key" +
+		"; MinVersion int16 3+" +
+		"; MaxVersion int16 3+" +
 
-// FindFinalizedFeature returns the first element of FinalizedFeatures with the
-// given key, or nil if there is none.
-func (m *ApiVersionsResponse) FindFinalizedFeature(name string) *ApiVersionsResponseFinalizedFeatureKey {
-	for i := range m.FinalizedFeatures {
-		if e := &m.FinalizedFeatures[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
+		"\nFinalizedFeatureKey:" +
+		" Name string 3+ key" +
+		"; MaxVersionLevel int16 3+" +
+		"; MinVersionLevel int16 3+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AssignReplicasToDirsRequest) SchemaFacts() string {
-	return `
-AssignReplicasToDirsRequest: BrokerId int32 0+ entity=brokerId; BrokerEpoch int64 0+; Directories []DirectoryData 0+
-DirectoryData: Id uuid 0+; Topics []TopicData 0+
-TopicData: TopicId uuid 0+; Partitions []PartitionData 0+
-PartitionData: PartitionIndex int32 0+`
-}
+	return "" +
+		"\nAssignReplicasToDirsRequest:" +
+		" BrokerId int32 0+ entity=brokerId" +
+		"; BrokerEpoch int64 0+" +
+		"; Directories []DirectoryData 0+" +
 
-// NewResponse returns the response to this request: an
-// AssignReplicasToDirsResponse with all fields set to their defaults.
-func (*AssignReplicasToDirsRequest) NewResponse() *AssignReplicasToDirsResponse {
-	return NewAssignReplicasToDirsResponse()
+		"\nDirectoryData:" +
+		" Id uuid 0+" +
+		"; Topics []TopicData 0+" +
+
+		"\nTopicData:" +
+		" TopicId uuid 0+" +
+		"; Partitions []PartitionData 0+" +
+
+		"\nPartitionData:" +
+		" PartitionIndex int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AssignReplicasToDirsResponse) SchemaFacts() string {
-	return `
-AssignReplicasToDirsResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; Directories []DirectoryData 0+
-DirectoryData: Id uuid 0+; Topics []TopicData 0+
-TopicData: TopicId uuid 0+; Partitions []PartitionData 0+
-PartitionData: PartitionIndex int32 0+; ErrorCode int16 0+`
+	return "" +
+		"\nAssignReplicasToDirsResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; Directories []DirectoryData 0+" +
+
+		"\nDirectoryData:" +
+		" Id uuid 0+" +
+		"; Topics []TopicData 0+" +
+
+		"\nTopicData:" +
+		" TopicId uuid 0+" +
+		"; Partitions []PartitionData 0+" +
+
+		"\nPartitionData:" +
+		" PartitionIndex int32 0+" +
+		"; ErrorCode int16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*BeginQuorumEpochRequest) SchemaFacts() string {
-	return `
-BeginQuorumEpochRequest: ClusterId string 0+ null=0+; VoterId int32 1+ entity=brokerId ignorable; Topics []TopicData 0+; LeaderEndpoints []LeaderEndpoint 1+ ignorable
-TopicData: TopicName string 0+ entity=topicName; Partitions []PartitionData 0+
-PartitionData: PartitionIndex int32 0+; VoterDirectoryId uuid 1+ ignorable; LeaderId int32 0+ entity=brokerId; LeaderEpoch int32 0+
-LeaderEndpoint: Name string 1+ key; Host string 1+; Port uint16 1+`
-}
+	return "" +
+		"\nBeginQuorumEpochRequest:" +
+		" ClusterId string 0+ null=0+" +
+		"; VoterId int32 1+ entity=brokerId ignorable" +
+		"; Topics []TopicData 0+" +
+		"; LeaderEndpoints []LeaderEndpoint 1+ ignorable" +
 
-// NewResponse returns the response to this request: a BeginQuorumEpochResponse
-// with all fields set to their defaults.
-func (*BeginQuorumEpochRequest) NewResponse() *BeginQuorumEpochResponse {
-	return NewBeginQuorumEpochResponse()
-}
+		"\nTopicData:" +
+		" TopicName string 0+ entity=topicName" +
+		"; Partitions []PartitionData 0+" +
 
-// FindLeaderEndpoint returns the first element of LeaderEndpoints with the
-// given key, or nil if there is none.
-func (m *BeginQuorumEpochRequest) FindLeaderEndpoint(name string) *BeginQuorumEpochRequestLeaderEndpoint {
-	for i := range m.LeaderEndpoints {
-		if e := &m.LeaderEndpoints[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
+		"\nPartitionData:" +
+		" PartitionIndex int32 0+" +
+		"; VoterDirectoryId uuid 1+ ignorable" +
+		"; LeaderId int32 0+ entity=brokerId" +
+		"; LeaderEpoch int32 0+" +
+
+		"\nLeaderEndpoint:" +
+		" Name string 1+ key" +
+		"; Host string 1+" +
+		"; Port uint16 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*BeginQuorumEpochResponse) SchemaFacts() string {
-	return `
-BeginQuorumEpochResponse: ErrorCode int16 0+; Topics []TopicData 0+; NodeEndpoints []NodeEndpoint 1+ tag0=1+
-TopicData: TopicName string 0+ entity=topicName; Partitions []PartitionData 0+
-PartitionData: PartitionIndex int32 0+; ErrorCode int16 0+; LeaderId int32 0+ entity=brokerId; LeaderEpoch int32 0+
-NodeEndpoint: NodeId int32 1+ entity=brokerId key; Host string 1+; Port uint16 1+`
-}
+	return "" +
+		"\nBeginQuorumEpochResponse:" +
+		" ErrorCode int16 0+" +
+		"; Topics []TopicData 0+" +
+		"; NodeEndpoints []NodeEndpoint 1+ tag0=1+" +
 
-// FindNodeEndpoint returns the first element of NodeEndpoints with the given
-// key, or nil if there is none.
-func (m *BeginQuorumEpochResponse) FindNodeEndpoint(nodeId int32) *BeginQuorumEpochResponseNodeEndpoint {
-	for i := range m.NodeEndpoints {
-		if e := &m.NodeEndpoints[i]; e.NodeId == nodeId {
-			return e
-		}
-	}
-	return nil
+		"\nTopicData:" +
+		" TopicName string 0+ entity=topicName" +
+		"; Partitions []PartitionData 0+" +
+
+		"\nPartitionData:" +
+		" PartitionIndex int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; LeaderId int32 0+ entity=brokerId" +
+		"; LeaderEpoch int32 0+" +
+
+		"\nNodeEndpoint:" +
+		" NodeId int32 1+ entity=brokerId key" +
+		"; Host string 1+" +
+		"; Port uint16 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*BrokerHeartbeatRequest) SchemaFacts() string {
-	return `
-BrokerHeartbeatRequest: BrokerId int32 0+ entity=brokerId; BrokerEpoch int64 0+; CurrentMetadataOffset int64 0+; WantFence bool 0+; WantShutDown bool 0+; OfflineLogDirs []uuid 1+ tag0=1+; CordonedLogDirs []uuid 2+ null=2+ tag1=2+`
-}
-
-// NewResponse returns the response to this request: a BrokerHeartbeatResponse
-// with all fields set to their defaults.
-func (*BrokerHeartbeatRequest) NewResponse() *BrokerHeartbeatResponse {
-	return NewBrokerHeartbeatResponse()
+	return "" +
+		"\nBrokerHeartbeatRequest:" +
+		" BrokerId int32 0+ entity=brokerId" +
+		"; BrokerEpoch int64 0+" +
+		"; CurrentMetadataOffset int64 0+" +
+		"; WantFence bool 0+" +
+		"; WantShutDown bool 0+" +
+		"; OfflineLogDirs []uuid 1+ tag0=1+" +
+		"; CordonedLogDirs []uuid 2+ null=2+ tag1=2+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*BrokerHeartbeatResponse) SchemaFacts() string {
-	return `
-BrokerHeartbeatResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; IsCaughtUp bool 0+; IsFenced bool 0+; ShouldShutDown bool 0+`
+	return "" +
+		"\nBrokerHeartbeatResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; IsCaughtUp bool 0+" +
+		"; IsFenced bool 0+" +
+		"; ShouldShutDown bool 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*BrokerRegistrationRequest) SchemaFacts() string {
-	return `
-BrokerRegistrationRequest: BrokerId int32 0+ entity=brokerId; ClusterId string 0+; IncarnationId uuid 0+; Listeners []Listener 0+; Features []Feature 0+; Rack string 0+ null=0+; IsMigratingZkBroker bool 1+; LogDirs []uuid 2+ ignorable; PreviousBrokerEpoch int64 3+ ignorable
-Listener: Name string 0+ key; Host string 0+; Port uint16 0+; SecurityProtocol int16 0+
-Feature: Name string 0+ key; MinSupportedVersion int16 0+; MaxSupportedVersion int16 0+`
-}
+	return "" +
+		"\nBrokerRegistrationRequest:" +
+		" BrokerId int32 0+ entity=brokerId" +
+		"; ClusterId string 0+" +
+		"; IncarnationId uuid 0+" +
+		"; Listeners []Listener 0+" +
+		"; Features []Feature 0+" +
+		"; Rack string 0+ null=0+" +
+		"; IsMigratingZkBroker bool 1+" +
+		"; LogDirs []uuid 2+ ignorable" +
+		"; PreviousBrokerEpoch int64 3+ ignorable" +
 
-// NewResponse returns the response to this request: a
-// BrokerRegistrationResponse with all fields set to their defaults.
-func (*BrokerRegistrationRequest) NewResponse() *BrokerRegistrationResponse {
-	return NewBrokerRegistrationResponse()
-}
+		"\nListener:" +
+		" Name string 0+ key" +
+		"; Host string 0+" +
+		"; Port uint16 0+" +
+		"; SecurityProtocol int16 0+" +
 
-// FindListener returns the first element of Listeners with the given key, or
-// nil if there is none.
-func (m *BrokerRegistrationRequest) FindListener(name string) *BrokerRegistrationRequestListener {
-	for i := range m.Listeners {
-		if e := &m.Listeners[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
-}
-
-// FindFeature returns the first element of Features with the given key, or nil
-// if there is none.
-func (m *BrokerRegistrationRequest) FindFeature(name string) *BrokerRegistrationRequestFeature {
-	for i := range m.Features {
-		if e := &m.Features[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
+		"\nFeature:" +
+		" Name string 0+ key" +
+		"; MinSupportedVersion int16 0+" +
+		"; MaxSupportedVersion int16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*BrokerRegistrationResponse) SchemaFacts() string {
-	return `
-BrokerRegistrationResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; BrokerEpoch int64 0+`
+	return "" +
+		"\nBrokerRegistrationResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; BrokerEpoch int64 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ConsumerGroupDescribeRequest) SchemaFacts() string {
-	return `
-ConsumerGroupDescribeRequest: GroupIds []string 0+ entity=groupId; IncludeAuthorizedOperations bool 0+`
-}
-
-// NewResponse returns the response to this request: a
-// ConsumerGroupDescribeResponse with all fields set to their defaults.
-func (*ConsumerGroupDescribeRequest) NewResponse() *ConsumerGroupDescribeResponse {
-	return NewConsumerGroupDescribeResponse()
+	return "" +
+		"\nConsumerGroupDescribeRequest:" +
+		" GroupIds []string 0+ entity=groupId" +
+		"; IncludeAuthorizedOperations bool 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ConsumerGroupDescribeResponse) SchemaFacts() string {
-	return `
-ConsumerGroupDescribeResponse: ThrottleTimeMs int32 0+; Groups []DescribedGroup 0+
-DescribedGroup: ErrorCode int16 0+; ErrorMessage string 0+ null=0+; GroupId string 0+ entity=groupId; GroupState string 0+; GroupEpoch int32 0+; AssignmentEpoch int32 0+; AssignorName string 0+; Members []Member 0+; AuthorizedOperations int32 0+
-Member: MemberId string 0+; InstanceId string 0+ null=0+; RackId string 0+ null=0+; MemberEpoch int32 0+; ClientId string 0+; ClientHost string 0+; SubscribedTopicNames []string 0+ entity=topicName; SubscribedTopicRegex string 0+ null=0+; Assignment Assignment 0+; TargetAssignment Assignment 0+; MemberType int8 1+ ignorable
-TopicPartitions: TopicId uuid 0+; TopicName string 0+ entity=topicName; Partitions []int32 0+
-Assignment: TopicPartitions []TopicPartitions 0+`
+	return "" +
+		"\nConsumerGroupDescribeResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; Groups []DescribedGroup 0+" +
+
+		"\nDescribedGroup:" +
+		" ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+" +
+		"; GroupId string 0+ entity=groupId" +
+		"; GroupState string 0+" +
+		"; GroupEpoch int32 0+" +
+		"; AssignmentEpoch int32 0+" +
+		"; AssignorName string 0+" +
+		"; Members []Member 0+" +
+		"; AuthorizedOperations int32 0+" +
+
+		"\nMember:" +
+		" MemberId string 0+" +
+		"; InstanceId string 0+ null=0+" +
+		"; RackId string 0+ null=0+" +
+		"; MemberEpoch int32 0+" +
+		"; ClientId string 0+" +
+		"; ClientHost string 0+" +
+		"; SubscribedTopicNames []string 0+ entity=topicName" +
+		"; SubscribedTopicRegex string 0+ null=0+" +
+		"; Assignment Assignment 0+" +
+		"; TargetAssignment Assignment 0+" +
+		"; MemberType int8 1+ ignorable" +
+
+		"\nTopicPartitions:" +
+		" TopicId uuid 0+" +
+		"; TopicName string 0+ entity=topicName" +
+		"; Partitions []int32 0+" +
+
+		"\nAssignment:" +
+		" TopicPartitions []TopicPartitions 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ConsumerGroupHeartbeatRequest) SchemaFacts() string {
-	return `
-ConsumerGroupHeartbeatRequest: GroupId string 0+ entity=groupId; MemberId string 0+; MemberEpoch int32 0+; InstanceId string 0+ null=0+; RackId string 0+ null=0+; RebalanceTimeoutMs int32 0+; SubscribedTopicNames []string 0+ null=0+ entity=topicName; SubscribedTopicRegex string 1+ null=1+; ServerAssignor string 0+ null=0+; TopicPartitions []TopicPartitions 0+ null=0+
-TopicPartitions: TopicId uuid 0+; Partitions []int32 0+`
-}
+	return "" +
+		"\nConsumerGroupHeartbeatRequest:" +
+		" GroupId string 0+ entity=groupId" +
+		"; MemberId string 0+" +
+		"; MemberEpoch int32 0+" +
+		"; InstanceId string 0+ null=0+" +
+		"; RackId string 0+ null=0+" +
+		"; RebalanceTimeoutMs int32 0+" +
+		"; SubscribedTopicNames []string 0+ null=0+ entity=topicName" +
+		"; SubscribedTopicRegex string 1+ null=1+" +
+		"; ServerAssignor string 0+ null=0+" +
+		"; TopicPartitions []TopicPartitions 0+ null=0+" +
 
-// NewResponse returns the response to this request: a
-// ConsumerGroupHeartbeatResponse with all fields set to their defaults.
-func (*ConsumerGroupHeartbeatRequest) NewResponse() *ConsumerGroupHeartbeatResponse {
-	return NewConsumerGroupHeartbeatResponse()
+		"\nTopicPartitions:" +
+		" TopicId uuid 0+" +
+		"; Partitions []int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ConsumerGroupHeartbeatResponse) SchemaFacts() string {
-	return `
-ConsumerGroupHeartbeatResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+; MemberId string 0+ null=0+; MemberEpoch int32 0+; HeartbeatIntervalMs int32 0+; Assignment Assignment 0+ null=0+
-Assignment: TopicPartitions []TopicPartitions 0+
-TopicPartitions: TopicId uuid 0+; Partitions []int32 0+`
+	return "" +
+		"\nConsumerGroupHeartbeatResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+" +
+		"; MemberId string 0+ null=0+" +
+		"; MemberEpoch int32 0+" +
+		"; HeartbeatIntervalMs int32 0+" +
+		"; Assignment Assignment 0+ null=0+" +
+
+		"\nAssignment:" +
+		" TopicPartitions []TopicPartitions 0+" +
+
+		"\nTopicPartitions:" +
+		" TopicId uuid 0+" +
+		"; Partitions []int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ConsumerProtocolAssignment) SchemaFacts() string {
-	return `
-ConsumerProtocolAssignment: AssignedPartitions []TopicPartition 0+; UserData bytes 0+ null=0+
-TopicPartition: Topic string 0+ entity=topicName key; Partitions []int32 0+`
-}
+	return "" +
+		"\nConsumerProtocolAssignment:" +
+		" AssignedPartitions []TopicPartition 0+" +
+		"; UserData bytes 0+ null=0+" +
 
-// FindAssignedPartition returns the first element of AssignedPartitions with
-// the given key, or nil if there is none.
-func (m *ConsumerProtocolAssignment) FindAssignedPartition(topic string) *ConsumerProtocolAssignmentTopicPartition {
-	for i := range m.AssignedPartitions {
-		if e := &m.AssignedPartitions[i]; e.Topic == topic {
-			return e
-		}
-	}
-	return nil
+		"\nTopicPartition:" +
+		" Topic string 0+ entity=topicName key" +
+		"; Partitions []int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ConsumerProtocolSubscription) SchemaFacts() string {
-	return `
-ConsumerProtocolSubscription: Topics []string 0+; UserData bytes 0+ null=0+; OwnedPartitions []TopicPartition 1+ ignorable; GenerationId int32 2+ ignorable; RackId string 3+ null=3+ ignorable
-TopicPartition: Topic string 1+ entity=topicName key; Partitions []int32 1+`
-}
+	return "" +
+		"\nConsumerProtocolSubscription:" +
+		" Topics []string 0+" +
+		"; UserData bytes 0+ null=0+" +
+		"; OwnedPartitions []TopicPartition 1+ ignorable" +
+		"; GenerationId int32 2+ ignorable" +
+		"; RackId string 3+ null=3+ ignorable" +
 
-// FindOwnedPartition returns the first element of OwnedPartitions with the
-// given key, or nil if there is none.
-func (m *ConsumerProtocolSubscription) FindOwnedPartition(topic string) *ConsumerProtocolSubscriptionTopicPartition {
-	for i := range m.OwnedPartitions {
-		if e := &m.OwnedPartitions[i]; e.Topic == topic {
-			return e
-		}
-	}
-	return nil
+		"\nTopicPartition:" +
+		" Topic string 1+ entity=topicName key" +
+		"; Partitions []int32 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ControlRecordTypeSchema) SchemaFacts() string {
-	return `
-ControlRecordTypeSchema: Type int16 0+`
+	return "" +
+		"\nControlRecordTypeSchema:" +
+		" Type int16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ControllerRegistrationRequest) SchemaFacts() string {
-	return `
-ControllerRegistrationRequest: ControllerId int32 0+; IncarnationId uuid 0+; ZkMigrationReady bool 0+; Listeners []Listener 0+; Features []Feature 0+
-Listener: Name string 0+ key; Host string 0+; Port uint16 0+; SecurityProtocol int16 0+
-Feature: Name string 0+ key; MinSupportedVersion int16 0+; MaxSupportedVersion int16 0+`
-}
+	return "" +
+		"\nControllerRegistrationRequest:" +
+		" ControllerId int32 0+" +
+		"; IncarnationId uuid 0+" +
+		"; ZkMigrationReady bool 0+" +
+		"; Listeners []Listener 0+" +
+		"; Features []Feature 0+" +
 
-// NewResponse returns the response to this request: a
-// ControllerRegistrationResponse with all fields set to their defaults.
-func (*ControllerRegistrationRequest) NewResponse() *ControllerRegistrationResponse {
-	return NewControllerRegistrationResponse()
-}
+		"\nListener:" +
+		" Name string 0+ key" +
+		"; Host string 0+" +
+		"; Port uint16 0+" +
+		"; SecurityProtocol int16 0+" +
 
-// FindListener returns the first element of Listeners with the given key, or
-// nil if there is none.
-func (m *ControllerRegistrationRequest) FindListener(name string) *ControllerRegistrationRequestListener {
-	for i := range m.Listeners {
-		if e := &m.Listeners[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
-}
-
-// FindFeature returns the first element of Features with the given key, or nil
-// if there is none.
-func (m *ControllerRegistrationRequest) FindFeature(name string) *ControllerRegistrationRequestFeature {
-	for i := range m.Features {
-		if e := &m.Features[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
+		"\nFeature:" +
+		" Name string 0+ key" +
+		"; MinSupportedVersion int16 0+" +
+		"; MaxSupportedVersion int16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ControllerRegistrationResponse) SchemaFacts() string {
-	return `
-ControllerRegistrationResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+`
+	return "" +
+		"\nControllerRegistrationResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*CreateAclsRequest) SchemaFacts() string {
-	return `
-CreateAclsRequest: Creations []AclCreation 1+
-AclCreation: ResourceType int8 1+; ResourceName string 1+; ResourcePatternType int8 1+; Principal string 1+; Host string 1+; Operation int8 1+; PermissionType int8 1+`
-}
+	return "" +
+		"\nCreateAclsRequest:" +
+		" Creations []AclCreation 1+" +
 
-// NewResponse returns the response to this request: a CreateAclsResponse with
-// all fields set to their defaults.
-func (*CreateAclsRequest) NewResponse() *CreateAclsResponse { return NewCreateAclsResponse() }
+		"\nAclCreation:" +
+		" ResourceType int8 1+" +
+		"; ResourceName string 1+" +
+		"; ResourcePatternType int8 1+" +
+		"; Principal string 1+" +
+		"; Host string 1+" +
+		"; Operation int8 1+" +
+		"; PermissionType int8 1+"
+}
 
 // SchemaFacts describes the fields for package kreflect.
 func (*CreateAclsResponse) SchemaFacts() string {
-	return `
-CreateAclsResponse: ThrottleTimeMs int32 1+; Results []AclCreationResult 1+
-AclCreationResult: ErrorCode int16 1+; ErrorMessage string 1+ null=1+`
+	return "" +
+		"\nCreateAclsResponse:" +
+		" ThrottleTimeMs int32 1+" +
+		"; Results []AclCreationResult 1+" +
+
+		"\nAclCreationResult:" +
+		" ErrorCode int16 1+" +
+		"; ErrorMessage string 1+ null=1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*CreateDelegationTokenRequest) SchemaFacts() string {
-	return `
-CreateDelegationTokenRequest: OwnerPrincipalType string 3+ null=3+; OwnerPrincipalName string 3+ null=3+; Renewers []CreatableRenewers 1+; MaxLifetimeMs int64 1+
-CreatableRenewers: PrincipalType string 1+; PrincipalName string 1+`
-}
+	return "" +
+		"\nCreateDelegationTokenRequest:" +
+		" OwnerPrincipalType string 3+ null=3+" +
+		"; OwnerPrincipalName string 3+ null=3+" +
+		"; Renewers []CreatableRenewers 1+" +
+		"; MaxLifetimeMs int64 1+" +
 
-// NewResponse returns the response to this request: a
-// CreateDelegationTokenResponse with all fields set to their defaults.
-func (*CreateDelegationTokenRequest) NewResponse() *CreateDelegationTokenResponse {
-	return NewCreateDelegationTokenResponse()
+		"\nCreatableRenewers:" +
+		" PrincipalType string 1+" +
+		"; PrincipalName string 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*CreateDelegationTokenResponse) SchemaFacts() string {
-	return `
-CreateDelegationTokenResponse: ErrorCode int16 1+; PrincipalType string 1+; PrincipalName string 1+; TokenRequesterPrincipalType string 3+; TokenRequesterPrincipalName string 3+; IssueTimestampMs int64 1+; ExpiryTimestampMs int64 1+; MaxTimestampMs int64 1+; TokenId string 1+; Hmac bytes 1+; ThrottleTimeMs int32 1+`
+	return "" +
+		"\nCreateDelegationTokenResponse:" +
+		" ErrorCode int16 1+" +
+		"; PrincipalType string 1+" +
+		"; PrincipalName string 1+" +
+		"; TokenRequesterPrincipalType string 3+" +
+		"; TokenRequesterPrincipalName string 3+" +
+		"; IssueTimestampMs int64 1+" +
+		"; ExpiryTimestampMs int64 1+" +
+		"; MaxTimestampMs int64 1+" +
+		"; TokenId string 1+" +
+		"; Hmac bytes 1+" +
+		"; ThrottleTimeMs int32 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*CreatePartitionsRequest) SchemaFacts() string {
-	return `
-CreatePartitionsRequest: Topics []CreatePartitionsTopic 0+; TimeoutMs int32 0+; ValidateOnly bool 0+
-CreatePartitionsTopic: Name string 0+ entity=topicName key; Count int32 0+; Assignments []CreatePartitionsAssignment 0+ null=0+
-CreatePartitionsAssignment: BrokerIds []int32 0+ entity=brokerId`
-}
+	return "" +
+		"\nCreatePartitionsRequest:" +
+		" Topics []CreatePartitionsTopic 0+" +
+		"; TimeoutMs int32 0+" +
+		"; ValidateOnly bool 0+" +
 
-// NewResponse returns the response to this request: a CreatePartitionsResponse
-// with all fields set to their defaults.
-func (*CreatePartitionsRequest) NewResponse() *CreatePartitionsResponse {
-	return NewCreatePartitionsResponse()
-}
+		"\nCreatePartitionsTopic:" +
+		" Name string 0+ entity=topicName key" +
+		"; Count int32 0+" +
+		"; Assignments []CreatePartitionsAssignment 0+ null=0+" +
 
-// FindTopic returns the first element of Topics with the given key, or nil if
-// there is none.
-func (m *CreatePartitionsRequest) FindTopic(name string) *CreatePartitionsRequestTopic {
-	for i := range m.Topics {
-		if e := &m.Topics[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
+		"\nCreatePartitionsAssignment:" +
+		" BrokerIds []int32 0+ entity=brokerId"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*CreatePartitionsResponse) SchemaFacts() string {
-	return `
-CreatePartitionsResponse: ThrottleTimeMs int32 0+; Results []CreatePartitionsTopicResult 0+
-CreatePartitionsTopicResult: Name string 0+ entity=topicName; ErrorCode int16 0+; ErrorMessage string 0+ null=0+`
+	return "" +
+		"\nCreatePartitionsResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; Results []CreatePartitionsTopicResult 0+" +
+
+		"\nCreatePartitionsTopicResult:" +
+		" Name string 0+ entity=topicName" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*CreateTopicsRequest) SchemaFacts() string {
-	return `
-CreateTopicsRequest: Topics []CreatableTopic 2+; timeoutMs int32 2+; validateOnly bool 2+
-CreatableTopic: Name string 2+ entity=topicName key; NumPartitions int32 2+; ReplicationFactor int16 2+; Assignments []CreatableReplicaAssignment 2+; Configs []CreatableTopicConfig 2+
-CreatableReplicaAssignment: PartitionIndex int32 2+ key; BrokerIds []int32 2+ entity=brokerId
-CreatableTopicConfig: Name string 2+ key; Value string 2+ null=2+`
-}
+	return "" +
+		"\nCreateTopicsRequest:" +
+		" Topics []CreatableTopic 2+" +
+		"; timeoutMs int32 2+" +
+		"; validateOnly bool 2+" +
 
-// NewResponse returns the response to this request: a CreateTopicsResponse
-// with all fields set to their defaults.
-func (*CreateTopicsRequest) NewResponse() *CreateTopicsResponse { return NewCreateTopicsResponse() }
+		"\nCreatableTopic:" +
+		" Name string 2+ entity=topicName key" +
+		"; NumPartitions int32 2+" +
+		"; ReplicationFactor int16 2+" +
+		"; Assignments []CreatableReplicaAssignment 2+" +
+		"; Configs []CreatableTopicConfig 2+" +
 
-// FindTopic returns the first element of Topics with the given key, or nil if
-// there is none.
-func (m *CreateTopicsRequest) FindTopic(name string) *CreateTopicsRequestCreatableTopic {
-	for i := range m.Topics {
-		if e := &m.Topics[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
-}
+		"\nCreatableReplicaAssignment:" +
+		" PartitionIndex int32 2+ key" +
+		"; BrokerIds []int32 2+ entity=brokerId" +
 
-// FindAssignment returns the first element of Assignments with the given key,
-// or nil if there is none.
-func (m *CreateTopicsRequestCreatableTopic) FindAssignment(partitionIndex int32) *CreateTopicsRequestCreatableReplicaAssignment {
-	for i := range m.Assignments {
-		if e := &m.Assignments[i]; e.PartitionIndex == partitionIndex {
-			return e
-		}
-	}
-	return nil
-}
-
-// FindConfig returns the first element of Configs with the given key, or nil
-// if there is none.
-func (m *CreateTopicsRequestCreatableTopic) FindConfig(name string) *CreateTopicsRequestCreatableTopicConfig {
-	for i := range m.Configs {
-		if e := &m.Configs[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
+		"\nCreatableTopicConfig:" +
+		" Name string 2+ key" +
+		"; Value string 2+ null=2+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*CreateTopicsResponse) SchemaFacts() string {
-	return `
-CreateTopicsResponse: ThrottleTimeMs int32 2+ ignorable; Topics []CreatableTopicResult 2+
-CreatableTopicResult: Name string 2+ entity=topicName key; TopicId uuid 7+ ignorable; ErrorCode int16 2+; ErrorMessage string 2+ null=2+ ignorable; TopicConfigErrorCode int16 5+ tag0=5+ ignorable; NumPartitions int32 5+ ignorable; ReplicationFactor int16 5+ ignorable; Configs []CreatableTopicConfigs 5+ null=5+ ignorable
-CreatableTopicConfigs: Name string 5+; Value string 5+ null=5+; ReadOnly bool 5+; ConfigSource int8 5+ ignorable; IsSensitive bool 5+`
-}
+	return "" +
+		"\nCreateTopicsResponse:" +
+		" ThrottleTimeMs int32 2+ ignorable" +
+		"; Topics []CreatableTopicResult 2+" +
 
-// FindTopic returns the first element of Topics with the given key, or nil if
-// there is none.
-func (m *CreateTopicsResponse) FindTopic(name string) *CreateTopicsResponseCreatableTopicResult {
-	for i := range m.Topics {
-		if e := &m.Topics[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
+		"\nCreatableTopicResult:" +
+		" Name string 2+ entity=topicName key" +
+		"; TopicId uuid 7+ ignorable" +
+		"; ErrorCode int16 2+" +
+		"; ErrorMessage string 2+ null=2+ ignorable" +
+		"; TopicConfigErrorCode int16 5+ tag0=5+ ignorable" +
+		"; NumPartitions int32 5+ ignorable" +
+		"; ReplicationFactor int16 5+ ignorable" +
+		"; Configs []CreatableTopicConfigs 5+ null=5+ ignorable" +
+
+		"\nCreatableTopicConfigs:" +
+		" Name string 5+" +
+		"; Value string 5+ null=5+" +
+		"; ReadOnly bool 5+" +
+		"; ConfigSource int8 5+ ignorable" +
+		"; IsSensitive bool 5+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DefaultPrincipalData) SchemaFacts() string {
-	return `
-DefaultPrincipalData: Type string 0+; Name string 0+; TokenAuthenticated bool 0+`
+	return "" +
+		"\nDefaultPrincipalData:" +
+		" Type string 0+" +
+		"; Name string 0+" +
+		"; TokenAuthenticated bool 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DeleteAclsRequest) SchemaFacts() string {
-	return `
-DeleteAclsRequest: Filters []DeleteAclsFilter 1+
-DeleteAclsFilter: ResourceTypeFilter int8 1+; ResourceNameFilter string 1+ null=1+; PatternTypeFilter int8 1+; PrincipalFilter string 1+ null=1+; HostFilter string 1+ null=1+; Operation int8 1+; PermissionType int8 1+`
-}
+	return "" +
+		"\nDeleteAclsRequest:" +
+		" Filters []DeleteAclsFilter 1+" +
 
-// NewResponse returns the response to this request: a DeleteAclsResponse with
-// all fields set to their defaults.
-func (*DeleteAclsRequest) NewResponse() *DeleteAclsResponse { return NewDeleteAclsResponse() }
+		"\nDeleteAclsFilter:" +
+		" ResourceTypeFilter int8 1+" +
+		"; ResourceNameFilter string 1+ null=1+" +
+		"; PatternTypeFilter int8 1+" +
+		"; PrincipalFilter string 1+ null=1+" +
+		"; HostFilter string 1+ null=1+" +
+		"; Operation int8 1+" +
+		"; PermissionType int8 1+"
+}
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DeleteAclsResponse) SchemaFacts() string {
-	return `
-DeleteAclsResponse: ThrottleTimeMs int32 1+; FilterResults []DeleteAclsFilterResult 1+
-DeleteAclsFilterResult: ErrorCode int16 1+; ErrorMessage string 1+ null=1+; MatchingAcls []DeleteAclsMatchingAcl 1+
-DeleteAclsMatchingAcl: ErrorCode int16 1+; ErrorMessage string 1+ null=1+; ResourceType int8 1+; ResourceName string 1+; PatternType int8 1+; Principal string 1+; Host string 1+; Operation int8 1+; PermissionType int8 1+`
+	return "" +
+		"\nDeleteAclsResponse:" +
+		" ThrottleTimeMs int32 1+" +
+		"; FilterResults []DeleteAclsFilterResult 1+" +
+
+		"\nDeleteAclsFilterResult:" +
+		" ErrorCode int16 1+" +
+		"; ErrorMessage string 1+ null=1+" +
+		"; MatchingAcls []DeleteAclsMatchingAcl 1+" +
+
+		"\nDeleteAclsMatchingAcl:" +
+		" ErrorCode int16 1+" +
+		"; ErrorMessage string 1+ null=1+" +
+		"; ResourceType int8 1+" +
+		"; ResourceName string 1+" +
+		"; PatternType int8 1+" +
+		"; Principal string 1+" +
+		"; Host string 1+" +
+		"; Operation int8 1+" +
+		"; PermissionType int8 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DeleteGroupsRequest) SchemaFacts() string {
-	return `
-DeleteGroupsRequest: GroupsNames []string 0+ entity=groupId`
+	return "" +
+		"\nDeleteGroupsRequest:" +
+		" GroupsNames []string 0+ entity=groupId"
 }
-
-// NewResponse returns the response to this request: a DeleteGroupsResponse
-// with all fields set to their defaults.
-func (*DeleteGroupsRequest) NewResponse() *DeleteGroupsResponse { return NewDeleteGroupsResponse() }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DeleteGroupsResponse) SchemaFacts() string {
-	return `
-DeleteGroupsResponse: ThrottleTimeMs int32 0+; Results []DeletableGroupResult 0+
-DeletableGroupResult: GroupId string 0+ entity=groupId key; ErrorCode int16 0+; ErrorMessage string 3+ null=3+ ignorable`
-}
+	return "" +
+		"\nDeleteGroupsResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; Results []DeletableGroupResult 0+" +
 
-// FindResult returns the first element of Results with the given key, or nil
-// if there is none.
-func (m *DeleteGroupsResponse) FindResult(groupId string) *DeleteGroupsResponseDeletableGroupResult {
-	for i := range m.Results {
-		if e := &m.Results[i]; e.GroupId == groupId {
-			return e
-		}
-	}
-	return nil
+		"\nDeletableGroupResult:" +
+		" GroupId string 0+ entity=groupId key" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 3+ null=3+ ignorable"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DeleteRecordsRequest) SchemaFacts() string {
-	return `
-DeleteRecordsRequest: Topics []DeleteRecordsTopic 0+; TimeoutMs int32 0+
-DeleteRecordsTopic: Name string 0+ entity=topicName; Partitions []DeleteRecordsPartition 0+
-DeleteRecordsPartition: PartitionIndex int32 0+; Offset int64 0+`
-}
+	return "" +
+		"\nDeleteRecordsRequest:" +
+		" Topics []DeleteRecordsTopic 0+" +
+		"; TimeoutMs int32 0+" +
 
-// NewResponse returns the response to this request: a DeleteRecordsResponse
-// with all fields set to their defaults.
-func (*DeleteRecordsRequest) NewResponse() *DeleteRecordsResponse { return NewDeleteRecordsResponse() }
+		"\nDeleteRecordsTopic:" +
+		" Name string 0+ entity=topicName" +
+		"; Partitions []DeleteRecordsPartition 0+" +
+
+		"\nDeleteRecordsPartition:" +
+		" PartitionIndex int32 0+" +
+		"; Offset int64 0+"
+}
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DeleteRecordsResponse) SchemaFacts() string {
-	return `
-DeleteRecordsResponse: ThrottleTimeMs int32 0+; Topics []DeleteRecordsTopicResult 0+
-DeleteRecordsTopicResult: Name string 0+ entity=topicName key; Partitions []DeleteRecordsPartitionResult 0+
-DeleteRecordsPartitionResult: PartitionIndex int32 0+ key; LowWatermark int64 0+; ErrorCode int16 0+`
-}
+	return "" +
+		"\nDeleteRecordsResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; Topics []DeleteRecordsTopicResult 0+" +
 
-// FindTopic returns the first element of Topics with the given key, or nil if
-// there is none.
-func (m *DeleteRecordsResponse) FindTopic(name string) *DeleteRecordsResponseTopicResult {
-	for i := range m.Topics {
-		if e := &m.Topics[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
-}
+		"\nDeleteRecordsTopicResult:" +
+		" Name string 0+ entity=topicName key" +
+		"; Partitions []DeleteRecordsPartitionResult 0+" +
 
-// FindPartition returns the first element of Partitions with the given key, or
-// nil if there is none.
-func (m *DeleteRecordsResponseTopicResult) FindPartition(partitionIndex int32) *DeleteRecordsResponsePartitionResult {
-	for i := range m.Partitions {
-		if e := &m.Partitions[i]; e.PartitionIndex == partitionIndex {
-			return e
-		}
-	}
-	return nil
+		"\nDeleteRecordsPartitionResult:" +
+		" PartitionIndex int32 0+ key" +
+		"; LowWatermark int64 0+" +
+		"; ErrorCode int16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DeleteShareGroupOffsetsRequest) SchemaFacts() string {
-	return `
-DeleteShareGroupOffsetsRequest: GroupId string 0+ entity=groupId; Topics []DeleteShareGroupOffsetsRequestTopic 0+
-DeleteShareGroupOffsetsRequestTopic: TopicName string 0+ entity=topicName`
-}
+	return "" +
+		"\nDeleteShareGroupOffsetsRequest:" +
+		" GroupId string 0+ entity=groupId" +
+		"; Topics []DeleteShareGroupOffsetsRequestTopic 0+" +
 
-// NewResponse returns the response to this request: a
-// DeleteShareGroupOffsetsResponse with all fields set to their defaults.
-func (*DeleteShareGroupOffsetsRequest) NewResponse() *DeleteShareGroupOffsetsResponse {
-	return NewDeleteShareGroupOffsetsResponse()
+		"\nDeleteShareGroupOffsetsRequestTopic:" +
+		" TopicName string 0+ entity=topicName"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DeleteShareGroupOffsetsResponse) SchemaFacts() string {
-	return `
-DeleteShareGroupOffsetsResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+; Responses []DeleteShareGroupOffsetsResponseTopic 0+
-DeleteShareGroupOffsetsResponseTopic: TopicName string 0+ entity=topicName; TopicId uuid 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+`
+	return "" +
+		"\nDeleteShareGroupOffsetsResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+" +
+		"; Responses []DeleteShareGroupOffsetsResponseTopic 0+" +
+
+		"\nDeleteShareGroupOffsetsResponseTopic:" +
+		" TopicName string 0+ entity=topicName" +
+		"; TopicId uuid 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DeleteShareGroupStateRequest) SchemaFacts() string {
-	return `
-DeleteShareGroupStateRequest: GroupId string 0+; Topics []DeleteStateData 0+
-DeleteStateData: TopicId uuid 0+; Partitions []PartitionData 0+
-PartitionData: Partition int32 0+`
-}
+	return "" +
+		"\nDeleteShareGroupStateRequest:" +
+		" GroupId string 0+" +
+		"; Topics []DeleteStateData 0+" +
 
-// NewResponse returns the response to this request: a
-// DeleteShareGroupStateResponse with all fields set to their defaults.
-func (*DeleteShareGroupStateRequest) NewResponse() *DeleteShareGroupStateResponse {
-	return NewDeleteShareGroupStateResponse()
+		"\nDeleteStateData:" +
+		" TopicId uuid 0+" +
+		"; Partitions []PartitionData 0+" +
+
+		"\nPartitionData:" +
+		" Partition int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DeleteShareGroupStateResponse) SchemaFacts() string {
-	return `
-DeleteShareGroupStateResponse: Results []DeleteStateResult 0+
-DeleteStateResult: TopicId uuid 0+; Partitions []PartitionResult 0+
-PartitionResult: Partition int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+`
+	return "" +
+		"\nDeleteShareGroupStateResponse:" +
+		" Results []DeleteStateResult 0+" +
+
+		"\nDeleteStateResult:" +
+		" TopicId uuid 0+" +
+		"; Partitions []PartitionResult 0+" +
+
+		"\nPartitionResult:" +
+		" Partition int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DeleteTopicsRequest) SchemaFacts() string {
-	return `
-DeleteTopicsRequest: Topics []DeleteTopicState 6+; TopicNames []string 1-5 entity=topicName ignorable; TimeoutMs int32 1+
-DeleteTopicState: Name string 6+ null=6+ entity=topicName; TopicId uuid 6+`
-}
+	return "" +
+		"\nDeleteTopicsRequest:" +
+		" Topics []DeleteTopicState 6+" +
+		"; TopicNames []string 1-5 entity=topicName ignorable" +
+		"; TimeoutMs int32 1+" +
 
-// NewResponse returns the response to this request: a DeleteTopicsResponse
-// with all fields set to their defaults.
-func (*DeleteTopicsRequest) NewResponse() *DeleteTopicsResponse { return NewDeleteTopicsResponse() }
+		"\nDeleteTopicState:" +
+		" Name string 6+ null=6+ entity=topicName" +
+		"; TopicId uuid 6+"
+}
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DeleteTopicsResponse) SchemaFacts() string {
-	return `
-DeleteTopicsResponse: ThrottleTimeMs int32 1+ ignorable; Responses []DeletableTopicResult 1+
-DeletableTopicResult: Name string 1+ null=6+ entity=topicName key; TopicId uuid 6+ ignorable; ErrorCode int16 1+; ErrorMessage string 5+ null=5+ ignorable`
-}
+	return "" +
+		"\nDeleteTopicsResponse:" +
+		" ThrottleTimeMs int32 1+ ignorable" +
+		"; Responses []DeletableTopicResult 1+" +
 
-// FindResponse returns the first element of Responses with the given key, or
-// nil if there is none.
-func (m *DeleteTopicsResponse) FindResponse(name string) *DeleteTopicsResponseDeletableTopicResult {
-	for i := range m.Responses {
-		if e := &m.Responses[i]; e.Name.Valid && e.Name.Value == name {
-			return e
-		}
-	}
-	return nil
+		"\nDeletableTopicResult:" +
+		" Name string 1+ null=6+ entity=topicName key" +
+		"; TopicId uuid 6+ ignorable" +
+		"; ErrorCode int16 1+" +
+		"; ErrorMessage string 5+ null=5+ ignorable"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeAclsRequest) SchemaFacts() string {
-	return `
-DescribeAclsRequest: ResourceTypeFilter int8 1+; ResourceNameFilter string 1+ null=1+; PatternTypeFilter int8 1+; PrincipalFilter string 1+ null=1+; HostFilter string 1+ null=1+; Operation int8 1+; PermissionType int8 1+`
+	return "" +
+		"\nDescribeAclsRequest:" +
+		" ResourceTypeFilter int8 1+" +
+		"; ResourceNameFilter string 1+ null=1+" +
+		"; PatternTypeFilter int8 1+" +
+		"; PrincipalFilter string 1+ null=1+" +
+		"; HostFilter string 1+ null=1+" +
+		"; Operation int8 1+" +
+		"; PermissionType int8 1+"
 }
-
-// NewResponse returns the response to this request: a DescribeAclsResponse
-// with all fields set to their defaults.
-func (*DescribeAclsRequest) NewResponse() *DescribeAclsResponse { return NewDescribeAclsResponse() }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeAclsResponse) SchemaFacts() string {
-	return `
-DescribeAclsResponse: ThrottleTimeMs int32 1+; ErrorCode int16 1+; ErrorMessage string 1+ null=1+; Resources []DescribeAclsResource 1+
-DescribeAclsResource: ResourceType int8 1+; ResourceName string 1+; PatternType int8 1+; Acls []AclDescription 1+
-AclDescription: Principal string 1+; Host string 1+; Operation int8 1+; PermissionType int8 1+`
+	return "" +
+		"\nDescribeAclsResponse:" +
+		" ThrottleTimeMs int32 1+" +
+		"; ErrorCode int16 1+" +
+		"; ErrorMessage string 1+ null=1+" +
+		"; Resources []DescribeAclsResource 1+" +
+
+		"\nDescribeAclsResource:" +
+		" ResourceType int8 1+" +
+		"; ResourceName string 1+" +
+		"; PatternType int8 1+" +
+		"; Acls []AclDescription 1+" +
+
+		"\nAclDescription:" +
+		" Principal string 1+" +
+		"; Host string 1+" +
+		"; Operation int8 1+" +
+		"; PermissionType int8 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeClientQuotasRequest) SchemaFacts() string {
-	return `
-DescribeClientQuotasRequest: Components []ComponentData 0+; Strict bool 0+
-ComponentData: EntityType string 0+; MatchType int8 0+; Match string 0+ null=0+`
-}
+	return "" +
+		"\nDescribeClientQuotasRequest:" +
+		" Components []ComponentData 0+" +
+		"; Strict bool 0+" +
 
-// NewResponse returns the response to this request: a
-// DescribeClientQuotasResponse with all fields set to their defaults.
-func (*DescribeClientQuotasRequest) NewResponse() *DescribeClientQuotasResponse {
-	return NewDescribeClientQuotasResponse()
+		"\nComponentData:" +
+		" EntityType string 0+" +
+		"; MatchType int8 0+" +
+		"; Match string 0+ null=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeClientQuotasResponse) SchemaFacts() string {
-	return `
-DescribeClientQuotasResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+; Entries []EntryData 0+ null=0+
-EntryData: Entity []EntityData 0+; Values []ValueData 0+
-EntityData: EntityType string 0+; EntityName string 0+ null=0+
-ValueData: Key string 0+; Value float64 0+`
+	return "" +
+		"\nDescribeClientQuotasResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+" +
+		"; Entries []EntryData 0+ null=0+" +
+
+		"\nEntryData:" +
+		" Entity []EntityData 0+" +
+		"; Values []ValueData 0+" +
+
+		"\nEntityData:" +
+		" EntityType string 0+" +
+		"; EntityName string 0+ null=0+" +
+
+		"\nValueData:" +
+		" Key string 0+" +
+		"; Value float64 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeClusterRequest) SchemaFacts() string {
-	return `
-DescribeClusterRequest: IncludeClusterAuthorizedOperations bool 0+; EndpointType int8 1+; IncludeFencedBrokers bool 2+`
-}
-
-// NewResponse returns the response to this request: a DescribeClusterResponse
-// with all fields set to their defaults.
-func (*DescribeClusterRequest) NewResponse() *DescribeClusterResponse {
-	return NewDescribeClusterResponse()
+	return "" +
+		"\nDescribeClusterRequest:" +
+		" IncludeClusterAuthorizedOperations bool 0+" +
+		"; EndpointType int8 1+" +
+		"; IncludeFencedBrokers bool 2+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeClusterResponse) SchemaFacts() string {
-	return `
-DescribeClusterResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+; EndpointType int8 1+; ClusterId string 0+; ControllerId int32 0+ entity=brokerId; Brokers []DescribeClusterBroker 0+; ClusterAuthorizedOperations int32 0+
-DescribeClusterBroker: BrokerId int32 0+ entity=brokerId key; Host string 0+; Port int32 0+; Rack string 0+ null=0+; IsFenced bool 2+`
-}
+	return "" +
+		"\nDescribeClusterResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+" +
+		"; EndpointType int8 1+" +
+		"; ClusterId string 0+" +
+		"; ControllerId int32 0+ entity=brokerId" +
+		"; Brokers []DescribeClusterBroker 0+" +
+		"; ClusterAuthorizedOperations int32 0+" +
 
-// FindBroker returns the first element of Brokers with the given key, or nil
-// if there is none.
-func (m *DescribeClusterResponse) FindBroker(brokerId int32) *DescribeClusterResponseBroker {
-	for i := range m.Brokers {
-		if e := &m.Brokers[i]; e.BrokerId == brokerId {
-			return e
-		}
-	}
-	return nil
+		"\nDescribeClusterBroker:" +
+		" BrokerId int32 0+ entity=brokerId key" +
+		"; Host string 0+" +
+		"; Port int32 0+" +
+		"; Rack string 0+ null=0+" +
+		"; IsFenced bool 2+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeConfigsRequest) SchemaFacts() string {
-	return `
-DescribeConfigsRequest: Resources []DescribeConfigsResource 1+; IncludeSynonyms bool 1+; IncludeDocumentation bool 3+
-DescribeConfigsResource: ResourceType int8 1+; ResourceName string 1+; ConfigurationKeys []string 1+ null=1+`
-}
+	return "" +
+		"\nDescribeConfigsRequest:" +
+		" Resources []DescribeConfigsResource 1+" +
+		"; IncludeSynonyms bool 1+" +
+		"; IncludeDocumentation bool 3+" +
 
-// NewResponse returns the response to this request: a DescribeConfigsResponse
-// with all fields set to their defaults.
-func (*DescribeConfigsRequest) NewResponse() *DescribeConfigsResponse {
-	return NewDescribeConfigsResponse()
+		"\nDescribeConfigsResource:" +
+		" ResourceType int8 1+" +
+		"; ResourceName string 1+" +
+		"; ConfigurationKeys []string 1+ null=1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeConfigsResponse) SchemaFacts() string {
-	return `
-DescribeConfigsResponse: ThrottleTimeMs int32 1+; Results []DescribeConfigsResult 1+
-DescribeConfigsResult: ErrorCode int16 1+; ErrorMessage string 1+ null=1+; ResourceType int8 1+; ResourceName string 1+; Configs []DescribeConfigsResourceResult 1+
-DescribeConfigsResourceResult: Name string 1+; Value string 1+ null=1+; ReadOnly bool 1+; ConfigSource int8 1+ ignorable; IsSensitive bool 1+; Synonyms []DescribeConfigsSynonym 1+ ignorable; ConfigType int8 3+ ignorable; Documentation string 3+ null=3+ ignorable
-DescribeConfigsSynonym: Name string 1+; Value string 1+ null=1+; Source int8 1+`
+	return "" +
+		"\nDescribeConfigsResponse:" +
+		" ThrottleTimeMs int32 1+" +
+		"; Results []DescribeConfigsResult 1+" +
+
+		"\nDescribeConfigsResult:" +
+		" ErrorCode int16 1+" +
+		"; ErrorMessage string 1+ null=1+" +
+		"; ResourceType int8 1+" +
+		"; ResourceName string 1+" +
+		"; Configs []DescribeConfigsResourceResult 1+" +
+
+		"\nDescribeConfigsResourceResult:" +
+		" Name string 1+" +
+		"; Value string 1+ null=1+" +
+		"; ReadOnly bool 1+" +
+		"; ConfigSource int8 1+ ignorable" +
+		"; IsSensitive bool 1+" +
+		"; Synonyms []DescribeConfigsSynonym 1+ ignorable" +
+		"; ConfigType int8 3+ ignorable" +
+		"; Documentation string 3+ null=3+ ignorable" +
+
+		"\nDescribeConfigsSynonym:" +
+		" Name string 1+" +
+		"; Value string 1+ null=1+" +
+		"; Source int8 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeDelegationTokenRequest) SchemaFacts() string {
-	return `
-DescribeDelegationTokenRequest: Owners []DescribeDelegationTokenOwner 1+ null=1+
-DescribeDelegationTokenOwner: PrincipalType string 1+; PrincipalName string 1+`
-}
+	return "" +
+		"\nDescribeDelegationTokenRequest:" +
+		" Owners []DescribeDelegationTokenOwner 1+ null=1+" +
 
-// NewResponse returns the response to this request: a
-// DescribeDelegationTokenResponse with all fields set to their defaults.
-func (*DescribeDelegationTokenRequest) NewResponse() *DescribeDelegationTokenResponse {
-	return NewDescribeDelegationTokenResponse()
+		"\nDescribeDelegationTokenOwner:" +
+		" PrincipalType string 1+" +
+		"; PrincipalName string 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeDelegationTokenResponse) SchemaFacts() string {
-	return `
-DescribeDelegationTokenResponse: ErrorCode int16 1+; Tokens []DescribedDelegationToken 1+; ThrottleTimeMs int32 1+
-DescribedDelegationToken: PrincipalType string 1+; PrincipalName string 1+; TokenRequesterPrincipalType string 3+; TokenRequesterPrincipalName string 3+; IssueTimestamp int64 1+; ExpiryTimestamp int64 1+; MaxTimestamp int64 1+; TokenId string 1+; Hmac bytes 1+; Renewers []DescribedDelegationTokenRenewer 1+
-DescribedDelegationTokenRenewer: PrincipalType string 1+; PrincipalName string 1+`
+	return "" +
+		"\nDescribeDelegationTokenResponse:" +
+		" ErrorCode int16 1+" +
+		"; Tokens []DescribedDelegationToken 1+" +
+		"; ThrottleTimeMs int32 1+" +
+
+		"\nDescribedDelegationToken:" +
+		" PrincipalType string 1+" +
+		"; PrincipalName string 1+" +
+		"; TokenRequesterPrincipalType string 3+" +
+		"; TokenRequesterPrincipalName string 3+" +
+		"; IssueTimestamp int64 1+" +
+		"; ExpiryTimestamp int64 1+" +
+		"; MaxTimestamp int64 1+" +
+		"; TokenId string 1+" +
+		"; Hmac bytes 1+" +
+		"; Renewers []DescribedDelegationTokenRenewer 1+" +
+
+		"\nDescribedDelegationTokenRenewer:" +
+		" PrincipalType string 1+" +
+		"; PrincipalName string 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeGroupsRequest) SchemaFacts() string {
-	return `
-DescribeGroupsRequest: Groups []string 0+ entity=groupId; IncludeAuthorizedOperations bool 3+`
-}
-
-// NewResponse returns the response to this request: a DescribeGroupsResponse
-// with all fields set to their defaults.
-func (*DescribeGroupsRequest) NewResponse() *DescribeGroupsResponse {
-	return NewDescribeGroupsResponse()
+	return "" +
+		"\nDescribeGroupsRequest:" +
+		" Groups []string 0+ entity=groupId" +
+		"; IncludeAuthorizedOperations bool 3+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeGroupsResponse) SchemaFacts() string {
-	return `
-DescribeGroupsResponse: ThrottleTimeMs int32 1+ ignorable; Groups []DescribedGroup 0+
-DescribedGroup: ErrorCode int16 0+; ErrorMessage string 6+ null=6+; GroupId string 0+ entity=groupId; GroupState string 0+; ProtocolType string 0+; ProtocolData string 0+; Members []DescribedGroupMember 0+; AuthorizedOperations int32 3+
-DescribedGroupMember: MemberId string 0+; GroupInstanceId string 4+ null=4+ ignorable; ClientId string 0+; ClientHost string 0+; MemberMetadata bytes 0+; MemberAssignment bytes 0+`
+	return "" +
+		"\nDescribeGroupsResponse:" +
+		" ThrottleTimeMs int32 1+ ignorable" +
+		"; Groups []DescribedGroup 0+" +
+
+		"\nDescribedGroup:" +
+		" ErrorCode int16 0+" +
+		"; ErrorMessage string 6+ null=6+" +
+		"; GroupId string 0+ entity=groupId" +
+		"; GroupState string 0+" +
+		"; ProtocolType string 0+" +
+		"; ProtocolData string 0+" +
+		"; Members []DescribedGroupMember 0+" +
+		"; AuthorizedOperations int32 3+" +
+
+		"\nDescribedGroupMember:" +
+		" MemberId string 0+" +
+		"; GroupInstanceId string 4+ null=4+ ignorable" +
+		"; ClientId string 0+" +
+		"; ClientHost string 0+" +
+		"; MemberMetadata bytes 0+" +
+		"; MemberAssignment bytes 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeLogDirsRequest) SchemaFacts() string {
-	return `
-DescribeLogDirsRequest: Topics []DescribableLogDirTopic 1+ null=1+
-DescribableLogDirTopic: Topic string 1+ entity=topicName key; Partitions []int32 1+`
-}
+	return "" +
+		"\nDescribeLogDirsRequest:" +
+		" Topics []DescribableLogDirTopic 1+ null=1+" +
 
-// NewResponse returns the response to this request: a DescribeLogDirsResponse
-// with all fields set to their defaults.
-func (*DescribeLogDirsRequest) NewResponse() *DescribeLogDirsResponse {
-	return NewDescribeLogDirsResponse()
-}
-
-// FindTopic returns the first element of Topics with the given key, or nil if
-// there is none.
-func (m *DescribeLogDirsRequest) FindTopic(topic string) *DescribeLogDirsRequestDescribableLogDirTopic {
-	for i := range m.Topics {
-		if e := &m.Topics[i]; e.Topic == topic {
-			return e
-		}
-	}
-	return nil
+		"\nDescribableLogDirTopic:" +
+		" Topic string 1+ entity=topicName key" +
+		"; Partitions []int32 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeLogDirsResponse) SchemaFacts() string {
-	return `
-DescribeLogDirsResponse: ThrottleTimeMs int32 1+; ErrorCode int16 3+ ignorable; Results []DescribeLogDirsResult 1+
-DescribeLogDirsResult: ErrorCode int16 1+; LogDir string 1+; Topics []DescribeLogDirsTopic 1+; TotalBytes int64 4+ ignorable; UsableBytes int64 4+ ignorable; IsCordoned bool 5+ ignorable
-DescribeLogDirsTopic: Name string 1+ entity=topicName; Partitions []DescribeLogDirsPartition 1+
-DescribeLogDirsPartition: PartitionIndex int32 1+; PartitionSize int64 1+; OffsetLag int64 1+; IsFutureKey bool 1+`
+	return "" +
+		"\nDescribeLogDirsResponse:" +
+		" ThrottleTimeMs int32 1+" +
+		"; ErrorCode int16 3+ ignorable" +
+		"; Results []DescribeLogDirsResult 1+" +
+
+		"\nDescribeLogDirsResult:" +
+		" ErrorCode int16 1+" +
+		"; LogDir string 1+" +
+		"; Topics []DescribeLogDirsTopic 1+" +
+		"; TotalBytes int64 4+ ignorable" +
+		"; UsableBytes int64 4+ ignorable" +
+		"; IsCordoned bool 5+ ignorable" +
+
+		"\nDescribeLogDirsTopic:" +
+		" Name string 1+ entity=topicName" +
+		"; Partitions []DescribeLogDirsPartition 1+" +
+
+		"\nDescribeLogDirsPartition:" +
+		" PartitionIndex int32 1+" +
+		"; PartitionSize int64 1+" +
+		"; OffsetLag int64 1+" +
+		"; IsFutureKey bool 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeProducersRequest) SchemaFacts() string {
-	return `
-DescribeProducersRequest: Topics []TopicRequest 0+
-TopicRequest: Name string 0+ entity=topicName key; PartitionIndexes []int32 0+`
-}
+	return "" +
+		"\nDescribeProducersRequest:" +
+		" Topics []TopicRequest 0+" +
 
-// NewResponse returns the response to this request: a
-// DescribeProducersResponse with all fields set to their defaults.
-func (*DescribeProducersRequest) NewResponse() *DescribeProducersResponse {
-	return NewDescribeProducersResponse()
-}
-
-// FindTopic returns the first element of Topics with the given key, or nil if
-// there is none.
-func (m *DescribeProducersRequest) FindTopic(name string) *DescribeProducersRequestTopicRequest {
-	for i := range m.Topics {
-		if e := &m.Topics[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
+		"\nTopicRequest:" +
+		" Name string 0+ entity=topicName key" +
+		"; PartitionIndexes []int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeProducersResponse) SchemaFacts() string {
-	return `
-DescribeProducersResponse: ThrottleTimeMs int32 0+; Topics []TopicResponse 0+
-TopicResponse: Name string 0+ entity=topicName; Partitions []PartitionResponse 0+
-PartitionResponse: PartitionIndex int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+; ActiveProducers []ProducerState 0+
-ProducerState: ProducerId int64 0+ entity=producerId; ProducerEpoch int32 0+; LastSequence int32 0+; LastTimestamp int64 0+; CoordinatorEpoch int32 0+; CurrentTxnStartOffset int64 0+`
+	return "" +
+		"\nDescribeProducersResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; Topics []TopicResponse 0+" +
+
+		"\nTopicResponse:" +
+		" Name string 0+ entity=topicName" +
+		"; Partitions []PartitionResponse 0+" +
+
+		"\nPartitionResponse:" +
+		" PartitionIndex int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+" +
+		"; ActiveProducers []ProducerState 0+" +
+
+		"\nProducerState:" +
+		" ProducerId int64 0+ entity=producerId" +
+		"; ProducerEpoch int32 0+" +
+		"; LastSequence int32 0+" +
+		"; LastTimestamp int64 0+" +
+		"; CoordinatorEpoch int32 0+" +
+		"; CurrentTxnStartOffset int64 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeQuorumRequest) SchemaFacts() string {
-	return `
-DescribeQuorumRequest: Topics []TopicData 0+
-TopicData: TopicName string 0+ entity=topicName; Partitions []PartitionData 0+
-PartitionData: PartitionIndex int32 0+`
-}
+	return "" +
+		"\nDescribeQuorumRequest:" +
+		" Topics []TopicData 0+" +
 
-// NewResponse returns the response to this request: a DescribeQuorumResponse
-// with all fields set to their defaults.
-func (*DescribeQuorumRequest) NewResponse() *DescribeQuorumResponse {
-	return NewDescribeQuorumResponse()
+		"\nTopicData:" +
+		" TopicName string 0+ entity=topicName" +
+		"; Partitions []PartitionData 0+" +
+
+		"\nPartitionData:" +
+		" PartitionIndex int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeQuorumResponse) SchemaFacts() string {
-	return `
-DescribeQuorumResponse: ErrorCode int16 0+; ErrorMessage string 2+ null=2+ ignorable; Topics []TopicData 0+; Nodes []Node 2+
-TopicData: TopicName string 0+ entity=topicName; Partitions []PartitionData 0+
-PartitionData: PartitionIndex int32 0+; ErrorCode int16 0+; ErrorMessage string 2+ null=2+ ignorable; LeaderId int32 0+ entity=brokerId; LeaderEpoch int32 0+; HighWatermark int64 0+; CurrentVoters []ReplicaState 0+; Observers []ReplicaState 0+
-Node: NodeId int32 2+ entity=brokerId key; Listeners []Listener 2+
-Listener: Name string 2+ key; Host string 2+; Port uint16 2+
-ReplicaState: ReplicaId int32 0+ entity=brokerId; ReplicaDirectoryId uuid 2+; LogEndOffset int64 0+; LastFetchTimestamp int64 1+ ignorable; LastCaughtUpTimestamp int64 1+ ignorable`
-}
+	return "" +
+		"\nDescribeQuorumResponse:" +
+		" ErrorCode int16 0+" +
+		"; ErrorMessage string 2+ null=2+ ignorable" +
+		"; Topics []TopicData 0+" +
+		"; Nodes []Node 2+" +
 
-// FindNode returns the first element of Nodes with the given key, or nil if
-// there is none.
-func (m *DescribeQuorumResponse) FindNode(nodeId int32) *DescribeQuorumResponseNode {
-	for i := range m.Nodes {
-		if e := &m.Nodes[i]; e.NodeId == nodeId {
-			return e
-		}
-	}
-	return nil
-}
+		"\nTopicData:" +
+		" TopicName string 0+ entity=topicName" +
+		"; Partitions []PartitionData 0+" +
 
-// FindListener returns the first element of Listeners with the given key, or
-// nil if there is none.
-func (m *DescribeQuorumResponseNode) FindListener(name string) *DescribeQuorumResponseListener {
-	for i := range m.Listeners {
-		if e := &m.Listeners[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
+		"\nPartitionData:" +
+		" PartitionIndex int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 2+ null=2+ ignorable" +
+		"; LeaderId int32 0+ entity=brokerId" +
+		"; LeaderEpoch int32 0+" +
+		"; HighWatermark int64 0+" +
+		"; CurrentVoters []ReplicaState 0+" +
+		"; Observers []ReplicaState 0+" +
+
+		"\nNode:" +
+		" NodeId int32 2+ entity=brokerId key" +
+		"; Listeners []Listener 2+" +
+
+		"\nListener:" +
+		" Name string 2+ key" +
+		"; Host string 2+" +
+		"; Port uint16 2+" +
+
+		"\nReplicaState:" +
+		" ReplicaId int32 0+ entity=brokerId" +
+		"; ReplicaDirectoryId uuid 2+" +
+		"; LogEndOffset int64 0+" +
+		"; LastFetchTimestamp int64 1+ ignorable" +
+		"; LastCaughtUpTimestamp int64 1+ ignorable"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeShareGroupOffsetsRequest) SchemaFacts() string {
-	return `
-DescribeShareGroupOffsetsRequest: Groups []DescribeShareGroupOffsetsRequestGroup 0+
-DescribeShareGroupOffsetsRequestGroup: GroupId string 0+ entity=groupId; Topics []DescribeShareGroupOffsetsRequestTopic 0+ null=0+
-DescribeShareGroupOffsetsRequestTopic: TopicName string 0+ entity=topicName; Partitions []int32 0+`
-}
+	return "" +
+		"\nDescribeShareGroupOffsetsRequest:" +
+		" Groups []DescribeShareGroupOffsetsRequestGroup 0+" +
 
-// NewResponse returns the response to this request: a
-// DescribeShareGroupOffsetsResponse with all fields set to their defaults.
-func (*DescribeShareGroupOffsetsRequest) NewResponse() *DescribeShareGroupOffsetsResponse {
-	return NewDescribeShareGroupOffsetsResponse()
+		"\nDescribeShareGroupOffsetsRequestGroup:" +
+		" GroupId string 0+ entity=groupId" +
+		"; Topics []DescribeShareGroupOffsetsRequestTopic 0+ null=0+" +
+
+		"\nDescribeShareGroupOffsetsRequestTopic:" +
+		" TopicName string 0+ entity=topicName" +
+		"; Partitions []int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeShareGroupOffsetsResponse) SchemaFacts() string {
-	return `
-DescribeShareGroupOffsetsResponse: ThrottleTimeMs int32 0+; Groups []DescribeShareGroupOffsetsResponseGroup 0+
-DescribeShareGroupOffsetsResponseGroup: GroupId string 0+ entity=groupId; Topics []DescribeShareGroupOffsetsResponseTopic 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+
-DescribeShareGroupOffsetsResponseTopic: TopicName string 0+ entity=topicName; TopicId uuid 0+; Partitions []DescribeShareGroupOffsetsResponsePartition 0+
-DescribeShareGroupOffsetsResponsePartition: PartitionIndex int32 0+; StartOffset int64 0+; LeaderEpoch int32 0+; Lag int64 1+ ignorable; ErrorCode int16 0+; ErrorMessage string 0+ null=0+`
+	return "" +
+		"\nDescribeShareGroupOffsetsResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; Groups []DescribeShareGroupOffsetsResponseGroup 0+" +
+
+		"\nDescribeShareGroupOffsetsResponseGroup:" +
+		" GroupId string 0+ entity=groupId" +
+		"; Topics []DescribeShareGroupOffsetsResponseTopic 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+" +
+
+		"\nDescribeShareGroupOffsetsResponseTopic:" +
+		" TopicName string 0+ entity=topicName" +
+		"; TopicId uuid 0+" +
+		"; Partitions []DescribeShareGroupOffsetsResponsePartition 0+" +
+
+		"\nDescribeShareGroupOffsetsResponsePartition:" +
+		" PartitionIndex int32 0+" +
+		"; StartOffset int64 0+" +
+		"; LeaderEpoch int32 0+" +
+		"; Lag int64 1+ ignorable" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeTopicPartitionsRequest) SchemaFacts() string {
-	return `
-DescribeTopicPartitionsRequest: Topics []TopicRequest 0+; ResponsePartitionLimit int32 0+; Cursor Cursor 0+ null=0+
-TopicRequest: Name string 0+ entity=topicName
-Cursor: TopicName string 0+ entity=topicName; PartitionIndex int32 0+`
-}
+	return "" +
+		"\nDescribeTopicPartitionsRequest:" +
+		" Topics []TopicRequest 0+" +
+		"; ResponsePartitionLimit int32 0+" +
+		"; Cursor Cursor 0+ null=0+" +
 
-// NewResponse returns the response to this request: a
-// DescribeTopicPartitionsResponse with all fields set to their defaults.
-func (*DescribeTopicPartitionsRequest) NewResponse() *DescribeTopicPartitionsResponse {
-	return NewDescribeTopicPartitionsResponse()
+		"\nTopicRequest:" +
+		" Name string 0+ entity=topicName" +
+
+		"\nCursor:" +
+		" TopicName string 0+ entity=topicName" +
+		"; PartitionIndex int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeTopicPartitionsResponse) SchemaFacts() string {
-	return `
-DescribeTopicPartitionsResponse: ThrottleTimeMs int32 0+ ignorable; Topics []DescribeTopicPartitionsResponseTopic 0+; NextCursor Cursor 0+ null=0+
-DescribeTopicPartitionsResponseTopic: ErrorCode int16 0+; Name string 0+ null=0+ entity=topicName key; TopicId uuid 0+ ignorable; IsInternal bool 0+ ignorable; Partitions []DescribeTopicPartitionsResponsePartition 0+; TopicAuthorizedOperations int32 0+
-DescribeTopicPartitionsResponsePartition: ErrorCode int16 0+; PartitionIndex int32 0+; LeaderId int32 0+ entity=brokerId; LeaderEpoch int32 0+ ignorable; ReplicaNodes []int32 0+ entity=brokerId; IsrNodes []int32 0+ entity=brokerId; EligibleLeaderReplicas []int32 0+ null=0+ entity=brokerId; LastKnownElr []int32 0+ null=0+ entity=brokerId; OfflineReplicas []int32 0+ entity=brokerId ignorable
-Cursor: TopicName string 0+ entity=topicName; PartitionIndex int32 0+`
-}
+	return "" +
+		"\nDescribeTopicPartitionsResponse:" +
+		" ThrottleTimeMs int32 0+ ignorable" +
+		"; Topics []DescribeTopicPartitionsResponseTopic 0+" +
+		"; NextCursor Cursor 0+ null=0+" +
 
-// FindTopic returns the first element of Topics with the given key, or nil if
-// there is none.
-func (m *DescribeTopicPartitionsResponse) FindTopic(name string) *DescribeTopicPartitionsResponseTopic {
-	for i := range m.Topics {
-		if e := &m.Topics[i]; e.Name.Valid && e.Name.Value == name {
-			return e
-		}
-	}
-	return nil
+		"\nDescribeTopicPartitionsResponseTopic:" +
+		" ErrorCode int16 0+" +
+		"; Name string 0+ null=0+ entity=topicName key" +
+		"; TopicId uuid 0+ ignorable" +
+		"; IsInternal bool 0+ ignorable" +
+		"; Partitions []DescribeTopicPartitionsResponsePartition 0+" +
+		"; TopicAuthorizedOperations int32 0+" +
+
+		"\nDescribeTopicPartitionsResponsePartition:" +
+		" ErrorCode int16 0+" +
+		"; PartitionIndex int32 0+" +
+		"; LeaderId int32 0+ entity=brokerId" +
+		"; LeaderEpoch int32 0+ ignorable" +
+		"; ReplicaNodes []int32 0+ entity=brokerId" +
+		"; IsrNodes []int32 0+ entity=brokerId" +
+		"; EligibleLeaderReplicas []int32 0+ null=0+ entity=brokerId" +
+		"; LastKnownElr []int32 0+ null=0+ entity=brokerId" +
+		"; OfflineReplicas []int32 0+ entity=brokerId ignorable" +
+
+		"\nCursor:" +
+		" TopicName string 0+ entity=topicName" +
+		"; PartitionIndex int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeTransactionsRequest) SchemaFacts() string {
-	return `
-DescribeTransactionsRequest: TransactionalIds []string 0+ entity=transactionalId`
-}
-
-// NewResponse returns the response to this request: a
-// DescribeTransactionsResponse with all fields set to their defaults.
-func (*DescribeTransactionsRequest) NewResponse() *DescribeTransactionsResponse {
-	return NewDescribeTransactionsResponse()
+	return "" +
+		"\nDescribeTransactionsRequest:" +
+		" TransactionalIds []string 0+ entity=transactionalId"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeTransactionsResponse) SchemaFacts() string {
-	return `
-DescribeTransactionsResponse: ThrottleTimeMs int32 0+; TransactionStates []TransactionState 0+
-TransactionState: ErrorCode int16 0+; TransactionalId string 0+ entity=transactionalId; TransactionState string 0+; TransactionTimeoutMs int32 0+; TransactionStartTimeMs int64 0+; ProducerId int64 0+ entity=producerId; ProducerEpoch int16 0+; Topics []TopicData 0+
-TopicData: Topic string 0+ entity=topicName key; Partitions []int32 0+`
-}
+	return "" +
+		"\nDescribeTransactionsResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; TransactionStates []TransactionState 0+" +
 
-// FindTopic returns the first element of Topics with the given key, or nil if
-// there is none.
-func (m *DescribeTransactionsResponseTransactionState) FindTopic(topic string) *DescribeTransactionsResponseTopicData {
-	for i := range m.Topics {
-		if e := &m.Topics[i]; e.Topic == topic {
-			return e
-		}
-	}
-	return nil
+		"\nTransactionState:" +
+		" ErrorCode int16 0+" +
+		"; TransactionalId string 0+ entity=transactionalId" +
+		"; TransactionState string 0+" +
+		"; TransactionTimeoutMs int32 0+" +
+		"; TransactionStartTimeMs int64 0+" +
+		"; ProducerId int64 0+ entity=producerId" +
+		"; ProducerEpoch int16 0+" +
+		"; Topics []TopicData 0+" +
+
+		"\nTopicData:" +
+		" Topic string 0+ entity=topicName key" +
+		"; Partitions []int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeUserScramCredentialsRequest) SchemaFacts() string {
-	return `
-DescribeUserScramCredentialsRequest: Users []UserName 0+ null=0+
-UserName: Name string 0+`
-}
+	return "" +
+		"\nDescribeUserScramCredentialsRequest:" +
+		" Users []UserName 0+ null=0+" +
 
-// NewResponse returns the response to this request: a
-// DescribeUserScramCredentialsResponse with all fields set to their defaults.
-func (*DescribeUserScramCredentialsRequest) NewResponse() *DescribeUserScramCredentialsResponse {
-	return NewDescribeUserScramCredentialsResponse()
+		"\nUserName:" +
+		" Name string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DescribeUserScramCredentialsResponse) SchemaFacts() string {
-	return `
-DescribeUserScramCredentialsResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+; Results []DescribeUserScramCredentialsResult 0+
-DescribeUserScramCredentialsResult: User string 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+; CredentialInfos []CredentialInfo 0+
-CredentialInfo: Mechanism int8 0+; Iterations int32 0+`
+	return "" +
+		"\nDescribeUserScramCredentialsResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+" +
+		"; Results []DescribeUserScramCredentialsResult 0+" +
+
+		"\nDescribeUserScramCredentialsResult:" +
+		" User string 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+" +
+		"; CredentialInfos []CredentialInfo 0+" +
+
+		"\nCredentialInfo:" +
+		" Mechanism int8 0+" +
+		"; Iterations int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ElectLeadersRequest) SchemaFacts() string {
-	return `
-ElectLeadersRequest: ElectionType int8 1+; TopicPartitions []TopicPartitions 0+ null=0+; TimeoutMs int32 0+
-TopicPartitions: Topic string 0+ entity=topicName key; Partitions []int32 0+`
-}
+	return "" +
+		"\nElectLeadersRequest:" +
+		" ElectionType int8 1+" +
+		"; TopicPartitions []TopicPartitions 0+ null=0+" +
+		"; TimeoutMs int32 0+" +
 
-// NewResponse returns the response to this request: an ElectLeadersResponse
-// with all fields set to their defaults.
-func (*ElectLeadersRequest) NewResponse() *ElectLeadersResponse { return NewElectLeadersResponse() }
-
-// FindTopicPartition returns the first element of TopicPartitions with the
-// given key, or nil if there is none.
-func (m *ElectLeadersRequest) FindTopicPartition(topic string) *ElectLeadersRequestTopicPartitions {
-	for i := range m.TopicPartitions {
-		if e := &m.TopicPartitions[i]; e.Topic == topic {
-			return e
-		}
-	}
-	return nil
+		"\nTopicPartitions:" +
+		" Topic string 0+ entity=topicName key" +
+		"; Partitions []int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ElectLeadersResponse) SchemaFacts() string {
-	return `
-ElectLeadersResponse: ThrottleTimeMs int32 0+; ErrorCode int16 1+; ReplicaElectionResults []ReplicaElectionResult 0+
-ReplicaElectionResult: Topic string 0+ entity=topicName; PartitionResult []PartitionResult 0+
-PartitionResult: PartitionId int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+`
+	return "" +
+		"\nElectLeadersResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 1+" +
+		"; ReplicaElectionResults []ReplicaElectionResult 0+" +
+
+		"\nReplicaElectionResult:" +
+		" Topic string 0+ entity=topicName" +
+		"; PartitionResult []PartitionResult 0+" +
+
+		"\nPartitionResult:" +
+		" PartitionId int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*EndQuorumEpochRequest) SchemaFacts() string {
-	return `
-EndQuorumEpochRequest: ClusterId string 0+ null=0+; Topics []TopicData 0+; LeaderEndpoints []LeaderEndpoint 1+ ignorable
-TopicData: TopicName string 0+ entity=topicName; Partitions []PartitionData 0+
-PartitionData: PartitionIndex int32 0+; LeaderId int32 0+ entity=brokerId; LeaderEpoch int32 0+; PreferredSuccessors []int32 0 ignorable; PreferredCandidates []ReplicaInfo 1+ ignorable
-ReplicaInfo: CandidateId int32 1+ entity=brokerId; CandidateDirectoryId uuid 1+
-LeaderEndpoint: Name string 1+ key; Host string 1+; Port uint16 1+`
-}
+	return "" +
+		"\nEndQuorumEpochRequest:" +
+		" ClusterId string 0+ null=0+" +
+		"; Topics []TopicData 0+" +
+		"; LeaderEndpoints []LeaderEndpoint 1+ ignorable" +
 
-// NewResponse returns the response to this request: an EndQuorumEpochResponse
-// with all fields set to their defaults.
-func (*EndQuorumEpochRequest) NewResponse() *EndQuorumEpochResponse {
-	return NewEndQuorumEpochResponse()
-}
+		"\nTopicData:" +
+		" TopicName string 0+ entity=topicName" +
+		"; Partitions []PartitionData 0+" +
 
-// FindLeaderEndpoint returns the first element of LeaderEndpoints with the
-// given key, or nil if there is none.
-func (m *EndQuorumEpochRequest) FindLeaderEndpoint(name string) *EndQuorumEpochRequestLeaderEndpoint {
-	for i := range m.LeaderEndpoints {
-		if e := &m.LeaderEndpoints[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
+		"\nPartitionData:" +
+		" PartitionIndex int32 0+" +
+		"; LeaderId int32 0+ entity=brokerId" +
+		"; LeaderEpoch int32 0+" +
+		"; PreferredSuccessors []int32 0 ignorable" +
+		"; PreferredCandidates []ReplicaInfo 1+ ignorable" +
+
+		"\nReplicaInfo:" +
+		" CandidateId int32 1+ entity=brokerId" +
+		"; CandidateDirectoryId uuid 1+" +
+
+		"\nLeaderEndpoint:" +
+		" Name string 1+ key" +
+		"; Host string 1+" +
+		"; Port uint16 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*EndQuorumEpochResponse) SchemaFacts() string {
-	return `
-EndQuorumEpochResponse: ErrorCode int16 0+; Topics []TopicData 0+; NodeEndpoints []NodeEndpoint 1+ tag0=1+
-TopicData: TopicName string 0+ entity=topicName; Partitions []PartitionData 0+
-PartitionData: PartitionIndex int32 0+; ErrorCode int16 0+; LeaderId int32 0+ entity=brokerId; LeaderEpoch int32 0+
-NodeEndpoint: NodeId int32 1+ entity=brokerId key; Host string 1+; Port uint16 1+`
-}
+	return "" +
+		"\nEndQuorumEpochResponse:" +
+		" ErrorCode int16 0+" +
+		"; Topics []TopicData 0+" +
+		"; NodeEndpoints []NodeEndpoint 1+ tag0=1+" +
 
-// FindNodeEndpoint returns the first element of NodeEndpoints with the given
-// key, or nil if there is none.
-func (m *EndQuorumEpochResponse) FindNodeEndpoint(nodeId int32) *EndQuorumEpochResponseNodeEndpoint {
-	for i := range m.NodeEndpoints {
-		if e := &m.NodeEndpoints[i]; e.NodeId == nodeId {
-			return e
-		}
-	}
-	return nil
+		"\nTopicData:" +
+		" TopicName string 0+ entity=topicName" +
+		"; Partitions []PartitionData 0+" +
+
+		"\nPartitionData:" +
+		" PartitionIndex int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; LeaderId int32 0+ entity=brokerId" +
+		"; LeaderEpoch int32 0+" +
+
+		"\nNodeEndpoint:" +
+		" NodeId int32 1+ entity=brokerId key" +
+		"; Host string 1+" +
+		"; Port uint16 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*EndTxnMarker) SchemaFacts() string {
-	return `
-EndTxnMarker: CoordinatorEpoch int32 0+`
+	return "" +
+		"\nEndTxnMarker:" +
+		" CoordinatorEpoch int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*EndTxnRequest) SchemaFacts() string {
-	return `
-EndTxnRequest: TransactionalId string 0+ entity=transactionalId; ProducerId int64 0+ entity=producerId; ProducerEpoch int16 0+; Committed bool 0+`
+	return "" +
+		"\nEndTxnRequest:" +
+		" TransactionalId string 0+ entity=transactionalId" +
+		"; ProducerId int64 0+ entity=producerId" +
+		"; ProducerEpoch int16 0+" +
+		"; Committed bool 0+"
 }
-
-// NewResponse returns the response to this request: an EndTxnResponse with all
-// fields set to their defaults.
-func (*EndTxnRequest) NewResponse() *EndTxnResponse { return NewEndTxnResponse() }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*EndTxnResponse) SchemaFacts() string {
-	return `
-EndTxnResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; ProducerId int64 5+ entity=producerId ignorable; ProducerEpoch int16 5+ ignorable`
+	return "" +
+		"\nEndTxnResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ProducerId int64 5+ entity=producerId ignorable" +
+		"; ProducerEpoch int16 5+ ignorable"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*EnvelopeRequest) SchemaFacts() string {
-	return `
-EnvelopeRequest: RequestData bytes 0+; RequestPrincipal bytes 0+ null=0+; ClientHostAddress bytes 0+`
+	return "" +
+		"\nEnvelopeRequest:" +
+		" RequestData bytes 0+" +
+		"; RequestPrincipal bytes 0+ null=0+" +
+		"; ClientHostAddress bytes 0+"
 }
-
-// NewResponse returns the response to this request: an EnvelopeResponse with
-// all fields set to their defaults.
-func (*EnvelopeRequest) NewResponse() *EnvelopeResponse { return NewEnvelopeResponse() }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*EnvelopeResponse) SchemaFacts() string {
-	return `
-EnvelopeResponse: ResponseData bytes 0+ null=0+; ErrorCode int16 0+`
+	return "" +
+		"\nEnvelopeResponse:" +
+		" ResponseData bytes 0+ null=0+" +
+		"; ErrorCode int16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ExpireDelegationTokenRequest) SchemaFacts() string {
-	return `
-ExpireDelegationTokenRequest: Hmac bytes 1+; ExpiryTimePeriodMs int64 1+`
-}
-
-// NewResponse returns the response to this request: an
-// ExpireDelegationTokenResponse with all fields set to their defaults.
-func (*ExpireDelegationTokenRequest) NewResponse() *ExpireDelegationTokenResponse {
-	return NewExpireDelegationTokenResponse()
+	return "" +
+		"\nExpireDelegationTokenRequest:" +
+		" Hmac bytes 1+" +
+		"; ExpiryTimePeriodMs int64 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ExpireDelegationTokenResponse) SchemaFacts() string {
-	return `
-ExpireDelegationTokenResponse: ErrorCode int16 1+; ExpiryTimestampMs int64 1+; ThrottleTimeMs int32 1+`
+	return "" +
+		"\nExpireDelegationTokenResponse:" +
+		" ErrorCode int16 1+" +
+		"; ExpiryTimestampMs int64 1+" +
+		"; ThrottleTimeMs int32 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*FetchRequest) SchemaFacts() string {
-	return `
-FetchRequest: ClusterId string 12+ null=12+ tag0=12+ ignorable; ReplicaId int32 4-14 entity=brokerId; ReplicaState ReplicaState 15+ tag1=15+; MaxWaitMs int32 4+; MinBytes int32 4+; MaxBytes int32 4+ ignorable; IsolationLevel int8 4+ ignorable; SessionId int32 7+ ignorable; SessionEpoch int32 7+ ignorable; Topics []FetchTopic 4+; ForgottenTopicsData []ForgottenTopic 7+; RackId string 11+ ignorable
-ReplicaState: ReplicaId int32 15+ entity=brokerId; ReplicaEpoch int64 15+
-FetchTopic: Topic string 4-12 entity=topicName ignorable; TopicId uuid 13+ ignorable; Partitions []FetchPartition 4+
-FetchPartition: Partition int32 4+; CurrentLeaderEpoch int32 9+ ignorable; FetchOffset int64 4+; LastFetchedEpoch int32 12+; LogStartOffset int64 5+ ignorable; PartitionMaxBytes int32 4+; ReplicaDirectoryId uuid 17+ tag0=17+ ignorable; HighWatermark int64 18+ tag1=18+ ignorable
-ForgottenTopic: Topic string 7-12 entity=topicName ignorable; TopicId uuid 13+ ignorable; Partitions []int32 7+`
-}
+	return "" +
+		"\nFetchRequest:" +
+		" ClusterId string 12+ null=12+ tag0=12+ ignorable" +
+		"; ReplicaId int32 4-14 entity=brokerId" +
+		"; ReplicaState ReplicaState 15+ tag1=15+" +
+		"; MaxWaitMs int32 4+" +
+		"; MinBytes int32 4+" +
+		"; MaxBytes int32 4+ ignorable" +
+		"; IsolationLevel int8 4+ ignorable" +
+		"; SessionId int32 7+ ignorable" +
+		"; SessionEpoch int32 7+ ignorable" +
+		"; Topics []FetchTopic 4+" +
+		"; ForgottenTopicsData []ForgottenTopic 7+" +
+		"; RackId string 11+ ignorable" +
 
-// NewResponse returns the response to this request: a FetchResponse with all
-// fields set to their defaults.
-func (*FetchRequest) NewResponse() *FetchResponse { return NewFetchResponse() }
+		"\nReplicaState:" +
+		" ReplicaId int32 15+ entity=brokerId" +
+		"; ReplicaEpoch int64 15+" +
+
+		"\nFetchTopic:" +
+		" Topic string 4-12 entity=topicName ignorable" +
+		"; TopicId uuid 13+ ignorable" +
+		"; Partitions []FetchPartition 4+" +
+
+		"\nFetchPartition:" +
+		" Partition int32 4+" +
+		"; CurrentLeaderEpoch int32 9+ ignorable" +
+		"; FetchOffset int64 4+" +
+		"; LastFetchedEpoch int32 12+" +
+		"; LogStartOffset int64 5+ ignorable" +
+		"; PartitionMaxBytes int32 4+" +
+		"; ReplicaDirectoryId uuid 17+ tag0=17+ ignorable" +
+		"; HighWatermark int64 18+ tag1=18+ ignorable" +
+
+		"\nForgottenTopic:" +
+		" Topic string 7-12 entity=topicName ignorable" +
+		"; TopicId uuid 13+ ignorable" +
+		"; Partitions []int32 7+"
+}
 
 // SchemaFacts describes the fields for package kreflect.
 func (*FetchResponse) SchemaFacts() string {
-	return `
-FetchResponse: ThrottleTimeMs int32 4+ ignorable; ErrorCode int16 7+ ignorable; SessionId int32 7+; Responses []FetchableTopicResponse 4+; NodeEndpoints []NodeEndpoint 16+ tag0=16+
-FetchableTopicResponse: Topic string 4-12 entity=topicName ignorable; TopicId uuid 13+ ignorable; Partitions []PartitionData 4+
-PartitionData: PartitionIndex int32 4+; ErrorCode int16 4+; HighWatermark int64 4+; LastStableOffset int64 4+ ignorable; LogStartOffset int64 5+ ignorable; DivergingEpoch EpochEndOffset 12+ tag0=12+; CurrentLeader LeaderIdAndEpoch 12+ tag1=12+; SnapshotId SnapshotId 12+ tag2=12+; AbortedTransactions []AbortedTransaction 4+ null=4+ ignorable; PreferredReadReplica int32 11+ entity=brokerId; Records records 4+ null=4+
-EpochEndOffset: Epoch int32 12+; EndOffset int64 12+
-LeaderIdAndEpoch: LeaderId int32 12+ entity=brokerId; LeaderEpoch int32 12+
-SnapshotId: EndOffset int64 12+; Epoch int32 12+
-AbortedTransaction: ProducerId int64 4+ entity=producerId; FirstOffset int64 4+
-NodeEndpoint: NodeId int32 16+ entity=brokerId key; Host string 16+; Port int32 16+; Rack string 16+ null=16+`
-}
+	return "" +
+		"\nFetchResponse:" +
+		" ThrottleTimeMs int32 4+ ignorable" +
+		"; ErrorCode int16 7+ ignorable" +
+		"; SessionId int32 7+" +
+		"; Responses []FetchableTopicResponse 4+" +
+		"; NodeEndpoints []NodeEndpoint 16+ tag0=16+" +
 
-// FindNodeEndpoint returns the first element of NodeEndpoints with the given
-// key, or nil if there is none.
-func (m *FetchResponse) FindNodeEndpoint(nodeId int32) *FetchResponseNodeEndpoint {
-	for i := range m.NodeEndpoints {
-		if e := &m.NodeEndpoints[i]; e.NodeId == nodeId {
-			return e
-		}
-	}
-	return nil
+		"\nFetchableTopicResponse:" +
+		" Topic string 4-12 entity=topicName ignorable" +
+		"; TopicId uuid 13+ ignorable" +
+		"; Partitions []PartitionData 4+" +
+
+		"\nPartitionData:" +
+		" PartitionIndex int32 4+" +
+		"; ErrorCode int16 4+" +
+		"; HighWatermark int64 4+" +
+		"; LastStableOffset int64 4+ ignorable" +
+		"; LogStartOffset int64 5+ ignorable" +
+		"; DivergingEpoch EpochEndOffset 12+ tag0=12+" +
+		"; CurrentLeader LeaderIdAndEpoch 12+ tag1=12+" +
+		"; SnapshotId SnapshotId 12+ tag2=12+" +
+		"; AbortedTransactions []AbortedTransaction 4+ null=4+ ignorable" +
+		"; PreferredReadReplica int32 11+ entity=brokerId" +
+		"; Records records 4+ null=4+" +
+
+		"\nEpochEndOffset:" +
+		" Epoch int32 12+" +
+		"; EndOffset int64 12+" +
+
+		"\nLeaderIdAndEpoch:" +
+		" LeaderId int32 12+ entity=brokerId" +
+		"; LeaderEpoch int32 12+" +
+
+		"\nSnapshotId:" +
+		" EndOffset int64 12+" +
+		"; Epoch int32 12+" +
+
+		"\nAbortedTransaction:" +
+		" ProducerId int64 4+ entity=producerId" +
+		"; FirstOffset int64 4+" +
+
+		"\nNodeEndpoint:" +
+		" NodeId int32 16+ entity=brokerId key" +
+		"; Host string 16+" +
+		"; Port int32 16+" +
+		"; Rack string 16+ null=16+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*FetchSnapshotRequest) SchemaFacts() string {
-	return `
-FetchSnapshotRequest: ClusterId string 0+ null=0+ tag0=0+; ReplicaId int32 0+ entity=brokerId; MaxBytes int32 0+; Topics []TopicSnapshot 0+
-TopicSnapshot: Name string 0+ entity=topicName; Partitions []PartitionSnapshot 0+
-PartitionSnapshot: Partition int32 0+; CurrentLeaderEpoch int32 0+; SnapshotId SnapshotId 0+; Position int64 0+; ReplicaDirectoryId uuid 1+ tag0=1+ ignorable
-SnapshotId: EndOffset int64 0+; Epoch int32 0+`
-}
+	return "" +
+		"\nFetchSnapshotRequest:" +
+		" ClusterId string 0+ null=0+ tag0=0+" +
+		"; ReplicaId int32 0+ entity=brokerId" +
+		"; MaxBytes int32 0+" +
+		"; Topics []TopicSnapshot 0+" +
 
-// NewResponse returns the response to this request: a FetchSnapshotResponse
-// with all fields set to their defaults.
-func (*FetchSnapshotRequest) NewResponse() *FetchSnapshotResponse { return NewFetchSnapshotResponse() }
+		"\nTopicSnapshot:" +
+		" Name string 0+ entity=topicName" +
+		"; Partitions []PartitionSnapshot 0+" +
+
+		"\nPartitionSnapshot:" +
+		" Partition int32 0+" +
+		"; CurrentLeaderEpoch int32 0+" +
+		"; SnapshotId SnapshotId 0+" +
+		"; Position int64 0+" +
+		"; ReplicaDirectoryId uuid 1+ tag0=1+ ignorable" +
+
+		"\nSnapshotId:" +
+		" EndOffset int64 0+" +
+		"; Epoch int32 0+"
+}
 
 // SchemaFacts describes the fields for package kreflect.
 func (*FetchSnapshotResponse) SchemaFacts() string {
-	return `
-FetchSnapshotResponse: ThrottleTimeMs int32 0+ ignorable; ErrorCode int16 0+; Topics []TopicSnapshot 0+; NodeEndpoints []NodeEndpoint 1+ tag0=1+
-TopicSnapshot: Name string 0+ entity=topicName; Partitions []PartitionSnapshot 0+
-PartitionSnapshot: Index int32 0+; ErrorCode int16 0+; SnapshotId SnapshotId 0+; CurrentLeader LeaderIdAndEpoch 0+ tag0=0+; Size int64 0+; Position int64 0+; UnalignedRecords records 0+
-SnapshotId: EndOffset int64 0+; Epoch int32 0+
-LeaderIdAndEpoch: LeaderId int32 0+ entity=brokerId; LeaderEpoch int32 0+
-NodeEndpoint: NodeId int32 1+ entity=brokerId key; Host string 1+; Port uint16 1+`
-}
+	return "" +
+		"\nFetchSnapshotResponse:" +
+		" ThrottleTimeMs int32 0+ ignorable" +
+		"; ErrorCode int16 0+" +
+		"; Topics []TopicSnapshot 0+" +
+		"; NodeEndpoints []NodeEndpoint 1+ tag0=1+" +
 
-// FindNodeEndpoint returns the first element of NodeEndpoints with the given
-// key, or nil if there is none.
-func (m *FetchSnapshotResponse) FindNodeEndpoint(nodeId int32) *FetchSnapshotResponseNodeEndpoint {
-	for i := range m.NodeEndpoints {
-		if e := &m.NodeEndpoints[i]; e.NodeId == nodeId {
-			return e
-		}
-	}
-	return nil
+		"\nTopicSnapshot:" +
+		" Name string 0+ entity=topicName" +
+		"; Partitions []PartitionSnapshot 0+" +
+
+		"\nPartitionSnapshot:" +
+		" Index int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; SnapshotId SnapshotId 0+" +
+		"; CurrentLeader LeaderIdAndEpoch 0+ tag0=0+" +
+		"; Size int64 0+" +
+		"; Position int64 0+" +
+		"; UnalignedRecords records 0+" +
+
+		"\nSnapshotId:" +
+		" EndOffset int64 0+" +
+		"; Epoch int32 0+" +
+
+		"\nLeaderIdAndEpoch:" +
+		" LeaderId int32 0+ entity=brokerId" +
+		"; LeaderEpoch int32 0+" +
+
+		"\nNodeEndpoint:" +
+		" NodeId int32 1+ entity=brokerId key" +
+		"; Host string 1+" +
+		"; Port uint16 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*FindCoordinatorRequest) SchemaFacts() string {
-	return `
-FindCoordinatorRequest: Key string 0-3; KeyType int8 1+; CoordinatorKeys []string 4+`
-}
-
-// NewResponse returns the response to this request: a FindCoordinatorResponse
-// with all fields set to their defaults.
-func (*FindCoordinatorRequest) NewResponse() *FindCoordinatorResponse {
-	return NewFindCoordinatorResponse()
+	return "" +
+		"\nFindCoordinatorRequest:" +
+		" Key string 0-3" +
+		"; KeyType int8 1+" +
+		"; CoordinatorKeys []string 4+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*FindCoordinatorResponse) SchemaFacts() string {
-	return `
-FindCoordinatorResponse: ThrottleTimeMs int32 1+ ignorable; ErrorCode int16 0-3; ErrorMessage string 1-3 null=1-3 ignorable; NodeId int32 0-3 entity=brokerId; Host string 0-3; Port int32 0-3; Coordinators []Coordinator 4+
-Coordinator: Key string 4+; NodeId int32 4+ entity=brokerId; Host string 4+; Port int32 4+; ErrorCode int16 4+; ErrorMessage string 4+ null=4+ ignorable`
+	return "" +
+		"\nFindCoordinatorResponse:" +
+		" ThrottleTimeMs int32 1+ ignorable" +
+		"; ErrorCode int16 0-3" +
+		"; ErrorMessage string 1-3 null=1-3 ignorable" +
+		"; NodeId int32 0-3 entity=brokerId" +
+		"; Host string 0-3" +
+		"; Port int32 0-3" +
+		"; Coordinators []Coordinator 4+" +
+
+		"\nCoordinator:" +
+		" Key string 4+" +
+		"; NodeId int32 4+ entity=brokerId" +
+		"; Host string 4+" +
+		"; Port int32 4+" +
+		"; ErrorCode int16 4+" +
+		"; ErrorMessage string 4+ null=4+ ignorable"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*GetTelemetrySubscriptionsRequest) SchemaFacts() string {
-	return `
-GetTelemetrySubscriptionsRequest: ClientInstanceId uuid 0+`
-}
-
-// NewResponse returns the response to this request: a
-// GetTelemetrySubscriptionsResponse with all fields set to their defaults.
-func (*GetTelemetrySubscriptionsRequest) NewResponse() *GetTelemetrySubscriptionsResponse {
-	return NewGetTelemetrySubscriptionsResponse()
+	return "" +
+		"\nGetTelemetrySubscriptionsRequest:" +
+		" ClientInstanceId uuid 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*GetTelemetrySubscriptionsResponse) SchemaFacts() string {
-	return `
-GetTelemetrySubscriptionsResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; ClientInstanceId uuid 0+; SubscriptionId int32 0+; AcceptedCompressionTypes []int8 0+; PushIntervalMs int32 0+; TelemetryMaxBytes int32 0+; DeltaTemporality bool 0+; RequestedMetrics []string 0+`
+	return "" +
+		"\nGetTelemetrySubscriptionsResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ClientInstanceId uuid 0+" +
+		"; SubscriptionId int32 0+" +
+		"; AcceptedCompressionTypes []int8 0+" +
+		"; PushIntervalMs int32 0+" +
+		"; TelemetryMaxBytes int32 0+" +
+		"; DeltaTemporality bool 0+" +
+		"; RequestedMetrics []string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*HeartbeatRequest) SchemaFacts() string {
-	return `
-HeartbeatRequest: GroupId string 0+ entity=groupId; GenerationId int32 0+; MemberId string 0+; GroupInstanceId string 3+ null=3+`
+	return "" +
+		"\nHeartbeatRequest:" +
+		" GroupId string 0+ entity=groupId" +
+		"; GenerationId int32 0+" +
+		"; MemberId string 0+" +
+		"; GroupInstanceId string 3+ null=3+"
 }
-
-// NewResponse returns the response to this request: a HeartbeatResponse with
-// all fields set to their defaults.
-func (*HeartbeatRequest) NewResponse() *HeartbeatResponse { return NewHeartbeatResponse() }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*HeartbeatResponse) SchemaFacts() string {
-	return `
-HeartbeatResponse: ThrottleTimeMs int32 1+ ignorable; ErrorCode int16 0+`
+	return "" +
+		"\nHeartbeatResponse:" +
+		" ThrottleTimeMs int32 1+ ignorable" +
+		"; ErrorCode int16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*IncrementalAlterConfigsRequest) SchemaFacts() string {
-	return `
-IncrementalAlterConfigsRequest: Resources []AlterConfigsResource 0+; ValidateOnly bool 0+
-AlterConfigsResource: ResourceType int8 0+ key; ResourceName string 0+ key; Configs []AlterableConfig 0+
-AlterableConfig: Name string 0+ key; ConfigOperation int8 0+ key; Value string 0+ null=0+`
-}
+	return "" +
+		"\nIncrementalAlterConfigsRequest:" +
+		" Resources []AlterConfigsResource 0+" +
+		"; ValidateOnly bool 0+" +
 
-// NewResponse returns the response to this request: an
-// IncrementalAlterConfigsResponse with all fields set to their defaults.
-func (*IncrementalAlterConfigsRequest) NewResponse() *IncrementalAlterConfigsResponse {
-	return NewIncrementalAlterConfigsResponse()
-}
+		"\nAlterConfigsResource:" +
+		" ResourceType int8 0+ key" +
+		"; ResourceName string 0+ key" +
+		"; Configs []AlterableConfig 0+" +
 
-// FindResource returns the first element of Resources with the given key, or
-// nil if there is none.
-func (m *IncrementalAlterConfigsRequest) FindResource(resourceType int8, resourceName string) *IncrementalAlterConfigsRequestAlterConfigsResource {
-	for i := range m.Resources {
-		if e := &m.Resources[i]; e.ResourceType == resourceType && e.ResourceName == resourceName {
-			return e
-		}
-	}
-	return nil
-}
-
-// FindConfig returns the first element of Configs with the given key, or nil
-// if there is none.
-func (m *IncrementalAlterConfigsRequestAlterConfigsResource) FindConfig(name string, configOperation int8) *IncrementalAlterConfigsRequestAlterableConfig {
-	for i := range m.Configs {
-		if e := &m.Configs[i]; e.Name == name && e.ConfigOperation == configOperation {
-			return e
-		}
-	}
-	return nil
+		"\nAlterableConfig:" +
+		" Name string 0+ key" +
+		"; ConfigOperation int8 0+ key" +
+		"; Value string 0+ null=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*IncrementalAlterConfigsResponse) SchemaFacts() string {
-	return `
-IncrementalAlterConfigsResponse: ThrottleTimeMs int32 0+; Responses []AlterConfigsResourceResponse 0+
-AlterConfigsResourceResponse: ErrorCode int16 0+; ErrorMessage string 0+ null=0+; ResourceType int8 0+; ResourceName string 0+`
+	return "" +
+		"\nIncrementalAlterConfigsResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; Responses []AlterConfigsResourceResponse 0+" +
+
+		"\nAlterConfigsResourceResponse:" +
+		" ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+" +
+		"; ResourceType int8 0+" +
+		"; ResourceName string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*InitProducerIdRequest) SchemaFacts() string {
-	return `
-InitProducerIdRequest: TransactionalId string 0+ null=0+ entity=transactionalId; TransactionTimeoutMs int32 0+; ProducerId int64 3+ entity=producerId; ProducerEpoch int16 3+; Enable2Pc bool 6+; KeepPreparedTxn bool 6+`
-}
-
-// NewResponse returns the response to this request: an InitProducerIdResponse
-// with all fields set to their defaults.
-func (*InitProducerIdRequest) NewResponse() *InitProducerIdResponse {
-	return NewInitProducerIdResponse()
+	return "" +
+		"\nInitProducerIdRequest:" +
+		" TransactionalId string 0+ null=0+ entity=transactionalId" +
+		"; TransactionTimeoutMs int32 0+" +
+		"; ProducerId int64 3+ entity=producerId" +
+		"; ProducerEpoch int16 3+" +
+		"; Enable2Pc bool 6+" +
+		"; KeepPreparedTxn bool 6+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*InitProducerIdResponse) SchemaFacts() string {
-	return `
-InitProducerIdResponse: ThrottleTimeMs int32 0+ ignorable; ErrorCode int16 0+; ProducerId int64 0+ entity=producerId; ProducerEpoch int16 0+; OngoingTxnProducerId int64 6+ entity=producerId; OngoingTxnProducerEpoch int16 6+`
+	return "" +
+		"\nInitProducerIdResponse:" +
+		" ThrottleTimeMs int32 0+ ignorable" +
+		"; ErrorCode int16 0+" +
+		"; ProducerId int64 0+ entity=producerId" +
+		"; ProducerEpoch int16 0+" +
+		"; OngoingTxnProducerId int64 6+ entity=producerId" +
+		"; OngoingTxnProducerEpoch int16 6+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*InitializeShareGroupStateRequest) SchemaFacts() string {
-	return `
-InitializeShareGroupStateRequest: GroupId string 0+; Topics []InitializeStateData 0+
-InitializeStateData: TopicId uuid 0+; Partitions []PartitionData 0+
-PartitionData: Partition int32 0+; StateEpoch int32 0+; StartOffset int64 0+`
-}
+	return "" +
+		"\nInitializeShareGroupStateRequest:" +
+		" GroupId string 0+" +
+		"; Topics []InitializeStateData 0+" +
 
-// NewResponse returns the response to this request: an
-// InitializeShareGroupStateResponse with all fields set to their defaults.
-func (*InitializeShareGroupStateRequest) NewResponse() *InitializeShareGroupStateResponse {
-	return NewInitializeShareGroupStateResponse()
+		"\nInitializeStateData:" +
+		" TopicId uuid 0+" +
+		"; Partitions []PartitionData 0+" +
+
+		"\nPartitionData:" +
+		" Partition int32 0+" +
+		"; StateEpoch int32 0+" +
+		"; StartOffset int64 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*InitializeShareGroupStateResponse) SchemaFacts() string {
-	return `
-InitializeShareGroupStateResponse: Results []InitializeStateResult 0+
-InitializeStateResult: TopicId uuid 0+; Partitions []PartitionResult 0+
-PartitionResult: Partition int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+`
+	return "" +
+		"\nInitializeShareGroupStateResponse:" +
+		" Results []InitializeStateResult 0+" +
+
+		"\nInitializeStateResult:" +
+		" TopicId uuid 0+" +
+		"; Partitions []PartitionResult 0+" +
+
+		"\nPartitionResult:" +
+		" Partition int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*JoinGroupRequest) SchemaFacts() string {
-	return `
-JoinGroupRequest: GroupId string 0+ entity=groupId; SessionTimeoutMs int32 0+; RebalanceTimeoutMs int32 1+ ignorable; MemberId string 0+; GroupInstanceId string 5+ null=5+; ProtocolType string 0+; Protocols []JoinGroupRequestProtocol 0+; Reason string 8+ null=8+ ignorable
-JoinGroupRequestProtocol: Name string 0+ key; Metadata bytes 0+`
-}
+	return "" +
+		"\nJoinGroupRequest:" +
+		" GroupId string 0+ entity=groupId" +
+		"; SessionTimeoutMs int32 0+" +
+		"; RebalanceTimeoutMs int32 1+ ignorable" +
+		"; MemberId string 0+" +
+		"; GroupInstanceId string 5+ null=5+" +
+		"; ProtocolType string 0+" +
+		"; Protocols []JoinGroupRequestProtocol 0+" +
+		"; Reason string 8+ null=8+ ignorable" +
 
-// NewResponse returns the response to this request: a JoinGroupResponse with
-// all fields set to their defaults.
-func (*JoinGroupRequest) NewResponse() *JoinGroupResponse { return NewJoinGroupResponse() }
-
-// FindProtocol returns the first element of Protocols with the given key, or
-// nil if there is none.
-func (m *JoinGroupRequest) FindProtocol(name string) *JoinGroupRequestProtocol {
-	for i := range m.Protocols {
-		if e := &m.Protocols[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
+		"\nJoinGroupRequestProtocol:" +
+		" Name string 0+ key" +
+		"; Metadata bytes 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*JoinGroupResponse) SchemaFacts() string {
-	return `
-JoinGroupResponse: ThrottleTimeMs int32 2+ ignorable; ErrorCode int16 0+; GenerationId int32 0+; ProtocolType string 7+ null=7+ ignorable; ProtocolName string 0+ null=7+; Leader string 0+; SkipAssignment bool 9+; MemberId string 0+; Members []JoinGroupResponseMember 0+
-JoinGroupResponseMember: MemberId string 0+; GroupInstanceId string 5+ null=5+ ignorable; Metadata bytes 0+`
+	return "" +
+		"\nJoinGroupResponse:" +
+		" ThrottleTimeMs int32 2+ ignorable" +
+		"; ErrorCode int16 0+" +
+		"; GenerationId int32 0+" +
+		"; ProtocolType string 7+ null=7+ ignorable" +
+		"; ProtocolName string 0+ null=7+" +
+		"; Leader string 0+" +
+		"; SkipAssignment bool 9+" +
+		"; MemberId string 0+" +
+		"; Members []JoinGroupResponseMember 0+" +
+
+		"\nJoinGroupResponseMember:" +
+		" MemberId string 0+" +
+		"; GroupInstanceId string 5+ null=5+ ignorable" +
+		"; Metadata bytes 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*KRaftVersionRecord) SchemaFacts() string {
-	return `
-KRaftVersionRecord: Version int16 0+; KRaftVersion int16 0+`
+	return "" +
+		"\nKRaftVersionRecord:" +
+		" Version int16 0+" +
+		"; KRaftVersion int16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*LeaderChangeMessage) SchemaFacts() string {
-	return `
-LeaderChangeMessage: Version int16 0+; LeaderId int32 0+ entity=brokerId; Voters []Voter 0+; GrantingVoters []Voter 0+
-Voter: VoterId int32 0+; VoterDirectoryId uuid 1+`
+	return "" +
+		"\nLeaderChangeMessage:" +
+		" Version int16 0+" +
+		"; LeaderId int32 0+ entity=brokerId" +
+		"; Voters []Voter 0+" +
+		"; GrantingVoters []Voter 0+" +
+
+		"\nVoter:" +
+		" VoterId int32 0+" +
+		"; VoterDirectoryId uuid 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*LeaveGroupRequest) SchemaFacts() string {
-	return `
-LeaveGroupRequest: GroupId string 0+ entity=groupId; MemberId string 0-2; Members []MemberIdentity 3+
-MemberIdentity: MemberId string 3+; GroupInstanceId string 3+ null=3+; Reason string 5+ null=5+ ignorable`
-}
+	return "" +
+		"\nLeaveGroupRequest:" +
+		" GroupId string 0+ entity=groupId" +
+		"; MemberId string 0-2" +
+		"; Members []MemberIdentity 3+" +
 
-// NewResponse returns the response to this request: a LeaveGroupResponse with
-// all fields set to their defaults.
-func (*LeaveGroupRequest) NewResponse() *LeaveGroupResponse { return NewLeaveGroupResponse() }
+		"\nMemberIdentity:" +
+		" MemberId string 3+" +
+		"; GroupInstanceId string 3+ null=3+" +
+		"; Reason string 5+ null=5+ ignorable"
+}
 
 // SchemaFacts describes the fields for package kreflect.
 func (*LeaveGroupResponse) SchemaFacts() string {
-	return `
-LeaveGroupResponse: ThrottleTimeMs int32 1+ ignorable; ErrorCode int16 0+; Members []MemberResponse 3+
-MemberResponse: MemberId string 3+; GroupInstanceId string 3+ null=3+; ErrorCode int16 3+`
+	return "" +
+		"\nLeaveGroupResponse:" +
+		" ThrottleTimeMs int32 1+ ignorable" +
+		"; ErrorCode int16 0+" +
+		"; Members []MemberResponse 3+" +
+
+		"\nMemberResponse:" +
+		" MemberId string 3+" +
+		"; GroupInstanceId string 3+ null=3+" +
+		"; ErrorCode int16 3+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ListConfigResourcesRequest) SchemaFacts() string {
-	return `
-ListConfigResourcesRequest: ResourceTypes []int8 1+`
-}
-
-// NewResponse returns the response to this request: a
-// ListConfigResourcesResponse with all fields set to their defaults.
-func (*ListConfigResourcesRequest) NewResponse() *ListConfigResourcesResponse {
-	return NewListConfigResourcesResponse()
+	return "" +
+		"\nListConfigResourcesRequest:" +
+		" ResourceTypes []int8 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ListConfigResourcesResponse) SchemaFacts() string {
-	return `
-ListConfigResourcesResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; ConfigResources []ConfigResource 0+
-ConfigResource: ResourceName string 0+; ResourceType int8 1+ ignorable`
+	return "" +
+		"\nListConfigResourcesResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ConfigResources []ConfigResource 0+" +
+
+		"\nConfigResource:" +
+		" ResourceName string 0+" +
+		"; ResourceType int8 1+ ignorable"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ListGroupsRequest) SchemaFacts() string {
-	return `
-ListGroupsRequest: StatesFilter []string 4+; TypesFilter []string 5+`
+	return "" +
+		"\nListGroupsRequest:" +
+		" StatesFilter []string 4+" +
+		"; TypesFilter []string 5+"
 }
-
-// NewResponse returns the response to this request: a ListGroupsResponse with
-// all fields set to their defaults.
-func (*ListGroupsRequest) NewResponse() *ListGroupsResponse { return NewListGroupsResponse() }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ListGroupsResponse) SchemaFacts() string {
-	return `
-ListGroupsResponse: ThrottleTimeMs int32 1+ ignorable; ErrorCode int16 0+; Groups []ListedGroup 0+
-ListedGroup: GroupId string 0+ entity=groupId; ProtocolType string 0+; GroupState string 4+ ignorable; GroupType string 5+ ignorable`
+	return "" +
+		"\nListGroupsResponse:" +
+		" ThrottleTimeMs int32 1+ ignorable" +
+		"; ErrorCode int16 0+" +
+		"; Groups []ListedGroup 0+" +
+
+		"\nListedGroup:" +
+		" GroupId string 0+ entity=groupId" +
+		"; ProtocolType string 0+" +
+		"; GroupState string 4+ ignorable" +
+		"; GroupType string 5+ ignorable"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ListOffsetsRequest) SchemaFacts() string {
-	return `
-ListOffsetsRequest: ReplicaId int32 1+ entity=brokerId; IsolationLevel int8 2+; Topics []ListOffsetsTopic 1+; TimeoutMs int32 10+ ignorable
-ListOffsetsTopic: Name string 1+ entity=topicName; Partitions []ListOffsetsPartition 1+
-ListOffsetsPartition: PartitionIndex int32 1+; CurrentLeaderEpoch int32 4+ ignorable; Timestamp int64 1+`
-}
+	return "" +
+		"\nListOffsetsRequest:" +
+		" ReplicaId int32 1+ entity=brokerId" +
+		"; IsolationLevel int8 2+" +
+		"; Topics []ListOffsetsTopic 1+" +
+		"; TimeoutMs int32 10+ ignorable" +
 
-// NewResponse returns the response to this request: a ListOffsetsResponse with
-// all fields set to their defaults.
-func (*ListOffsetsRequest) NewResponse() *ListOffsetsResponse { return NewListOffsetsResponse() }
+		"\nListOffsetsTopic:" +
+		" Name string 1+ entity=topicName" +
+		"; Partitions []ListOffsetsPartition 1+" +
+
+		"\nListOffsetsPartition:" +
+		" PartitionIndex int32 1+" +
+		"; CurrentLeaderEpoch int32 4+ ignorable" +
+		"; Timestamp int64 1+"
+}
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ListOffsetsResponse) SchemaFacts() string {
-	return `
-ListOffsetsResponse: ThrottleTimeMs int32 2+ ignorable; Topics []ListOffsetsTopicResponse 1+
-ListOffsetsTopicResponse: Name string 1+ entity=topicName; Partitions []ListOffsetsPartitionResponse 1+
-ListOffsetsPartitionResponse: PartitionIndex int32 1+; ErrorCode int16 1+; Timestamp int64 1+; Offset int64 1+; LeaderEpoch int32 4+`
+	return "" +
+		"\nListOffsetsResponse:" +
+		" ThrottleTimeMs int32 2+ ignorable" +
+		"; Topics []ListOffsetsTopicResponse 1+" +
+
+		"\nListOffsetsTopicResponse:" +
+		" Name string 1+ entity=topicName" +
+		"; Partitions []ListOffsetsPartitionResponse 1+" +
+
+		"\nListOffsetsPartitionResponse:" +
+		" PartitionIndex int32 1+" +
+		"; ErrorCode int16 1+" +
+		"; Timestamp int64 1+" +
+		"; Offset int64 1+" +
+		"; LeaderEpoch int32 4+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ListPartitionReassignmentsRequest) SchemaFacts() string {
-	return `
-ListPartitionReassignmentsRequest: TimeoutMs int32 0+; Topics []ListPartitionReassignmentsTopics 0+ null=0+
-ListPartitionReassignmentsTopics: Name string 0+ entity=topicName; PartitionIndexes []int32 0+`
-}
+	return "" +
+		"\nListPartitionReassignmentsRequest:" +
+		" TimeoutMs int32 0+" +
+		"; Topics []ListPartitionReassignmentsTopics 0+ null=0+" +
 
-// NewResponse returns the response to this request: a
-// ListPartitionReassignmentsResponse with all fields set to their defaults.
-func (*ListPartitionReassignmentsRequest) NewResponse() *ListPartitionReassignmentsResponse {
-	return NewListPartitionReassignmentsResponse()
+		"\nListPartitionReassignmentsTopics:" +
+		" Name string 0+ entity=topicName" +
+		"; PartitionIndexes []int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ListPartitionReassignmentsResponse) SchemaFacts() string {
-	return `
-ListPartitionReassignmentsResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+; Topics []OngoingTopicReassignment 0+
-OngoingTopicReassignment: Name string 0+ entity=topicName; Partitions []OngoingPartitionReassignment 0+
-OngoingPartitionReassignment: PartitionIndex int32 0+; Replicas []int32 0+ entity=brokerId; AddingReplicas []int32 0+ entity=brokerId; RemovingReplicas []int32 0+ entity=brokerId`
+	return "" +
+		"\nListPartitionReassignmentsResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+" +
+		"; Topics []OngoingTopicReassignment 0+" +
+
+		"\nOngoingTopicReassignment:" +
+		" Name string 0+ entity=topicName" +
+		"; Partitions []OngoingPartitionReassignment 0+" +
+
+		"\nOngoingPartitionReassignment:" +
+		" PartitionIndex int32 0+" +
+		"; Replicas []int32 0+ entity=brokerId" +
+		"; AddingReplicas []int32 0+ entity=brokerId" +
+		"; RemovingReplicas []int32 0+ entity=brokerId"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ListTransactionsRequest) SchemaFacts() string {
-	return `
-ListTransactionsRequest: StateFilters []string 0+; ProducerIdFilters []int64 0+ entity=producerId; DurationFilter int64 1+; TransactionalIdPattern string 2+ null=2+`
-}
-
-// NewResponse returns the response to this request: a ListTransactionsResponse
-// with all fields set to their defaults.
-func (*ListTransactionsRequest) NewResponse() *ListTransactionsResponse {
-	return NewListTransactionsResponse()
+	return "" +
+		"\nListTransactionsRequest:" +
+		" StateFilters []string 0+" +
+		"; ProducerIdFilters []int64 0+ entity=producerId" +
+		"; DurationFilter int64 1+" +
+		"; TransactionalIdPattern string 2+ null=2+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ListTransactionsResponse) SchemaFacts() string {
-	return `
-ListTransactionsResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; UnknownStateFilters []string 0+; TransactionStates []TransactionState 0+
-TransactionState: TransactionalId string 0+ entity=transactionalId; ProducerId int64 0+ entity=producerId; TransactionState string 0+`
+	return "" +
+		"\nListTransactionsResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; UnknownStateFilters []string 0+" +
+		"; TransactionStates []TransactionState 0+" +
+
+		"\nTransactionState:" +
+		" TransactionalId string 0+ entity=transactionalId" +
+		"; ProducerId int64 0+ entity=producerId" +
+		"; TransactionState string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*MetadataRequest) SchemaFacts() string {
-	return `
-MetadataRequest: Topics []MetadataRequestTopic 0+ null=1+; AllowAutoTopicCreation bool 4+; IncludeClusterAuthorizedOperations bool 8-10; IncludeTopicAuthorizedOperations bool 8+
-MetadataRequestTopic: TopicId uuid 10+ ignorable; Name string 0+ null=10+ entity=topicName`
-}
+	return "" +
+		"\nMetadataRequest:" +
+		" Topics []MetadataRequestTopic 0+ null=1+" +
+		"; AllowAutoTopicCreation bool 4+" +
+		"; IncludeClusterAuthorizedOperations bool 8-10" +
+		"; IncludeTopicAuthorizedOperations bool 8+" +
 
-// NewResponse returns the response to this request: a MetadataResponse with
-// all fields set to their defaults.
-func (*MetadataRequest) NewResponse() *MetadataResponse { return NewMetadataResponse() }
+		"\nMetadataRequestTopic:" +
+		" TopicId uuid 10+ ignorable" +
+		"; Name string 0+ null=10+ entity=topicName"
+}
 
 // SchemaFacts describes the fields for package kreflect.
 func (*MetadataResponse) SchemaFacts() string {
-	return `
-MetadataResponse: ThrottleTimeMs int32 3+ ignorable; Brokers []MetadataResponseBroker 0+; ClusterId string 2+ null=2+ ignorable; ControllerId int32 1+ entity=brokerId ignorable; Topics []MetadataResponseTopic 0+; ClusterAuthorizedOperations int32 8-10; ErrorCode int16 13+ ignorable
-MetadataResponseBroker: NodeId int32 0+ entity=brokerId key; Host string 0+; Port int32 0+; Rack string 1+ null=1+ ignorable
-MetadataResponseTopic: ErrorCode int16 0+; Name string 0+ null=12+ entity=topicName key; TopicId uuid 10+ ignorable; IsInternal bool 1+ ignorable; Partitions []MetadataResponsePartition 0+; TopicAuthorizedOperations int32 8+
-MetadataResponsePartition: ErrorCode int16 0+; PartitionIndex int32 0+; LeaderId int32 0+ entity=brokerId; LeaderEpoch int32 7+ ignorable; ReplicaNodes []int32 0+ entity=brokerId; IsrNodes []int32 0+ entity=brokerId; OfflineReplicas []int32 5+ entity=brokerId ignorable`
-}
+	return "" +
+		"\nMetadataResponse:" +
+		" ThrottleTimeMs int32 3+ ignorable" +
+		"; Brokers []MetadataResponseBroker 0+" +
+		"; ClusterId string 2+ null=2+ ignorable" +
+		"; ControllerId int32 1+ entity=brokerId ignorable" +
+		"; Topics []MetadataResponseTopic 0+" +
+		"; ClusterAuthorizedOperations int32 8-10" +
+		"; ErrorCode int16 13+ ignorable" +
 
-// FindBroker returns the first element of Brokers with the given key, or nil
-// if there is none.
-func (m *MetadataResponse) FindBroker(nodeId int32) *MetadataResponseBroker {
-	for i := range m.Brokers {
-		if e := &m.Brokers[i]; e.NodeId == nodeId {
-			return e
-		}
-	}
-	return nil
-}
+		"\nMetadataResponseBroker:" +
+		" NodeId int32 0+ entity=brokerId key" +
+		"; Host string 0+" +
+		"; Port int32 0+" +
+		"; Rack string 1+ null=1+ ignorable" +
 
-// FindTopic returns the first element of Topics with the given key, or nil if
-// there is none.
-func (m *MetadataResponse) FindTopic(name string) *MetadataResponseTopic {
-	for i := range m.Topics {
-		if e := &m.Topics[i]; e.Name.Valid && e.Name.Value == name {
-			return e
-		}
-	}
-	return nil
+		"\nMetadataResponseTopic:" +
+		" ErrorCode int16 0+" +
+		"; Name string 0+ null=12+ entity=topicName key" +
+		"; TopicId uuid 10+ ignorable" +
+		"; IsInternal bool 1+ ignorable" +
+		"; Partitions []MetadataResponsePartition 0+" +
+		"; TopicAuthorizedOperations int32 8+" +
+
+		"\nMetadataResponsePartition:" +
+		" ErrorCode int16 0+" +
+		"; PartitionIndex int32 0+" +
+		"; LeaderId int32 0+ entity=brokerId" +
+		"; LeaderEpoch int32 7+ ignorable" +
+		"; ReplicaNodes []int32 0+ entity=brokerId" +
+		"; IsrNodes []int32 0+ entity=brokerId" +
+		"; OfflineReplicas []int32 5+ entity=brokerId ignorable"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*OffsetCommitRequest) SchemaFacts() string {
-	return `
-OffsetCommitRequest: GroupId string 2+ entity=groupId; GenerationIdOrMemberEpoch int32 2+ ignorable; MemberId string 2+ ignorable; GroupInstanceId string 7+ null=7+; RetentionTimeMs int64 2-4 ignorable; Topics []OffsetCommitRequestTopic 2+
-OffsetCommitRequestTopic: Name string 2-9 entity=topicName ignorable; TopicId uuid 10+ ignorable; Partitions []OffsetCommitRequestPartition 2+
-OffsetCommitRequestPartition: PartitionIndex int32 2+; CommittedOffset int64 2+; CommittedLeaderEpoch int32 6+ ignorable; CommittedMetadata string 2+ null=2+`
-}
+	return "" +
+		"\nOffsetCommitRequest:" +
+		" GroupId string 2+ entity=groupId" +
+		"; GenerationIdOrMemberEpoch int32 2+ ignorable" +
+		"; MemberId string 2+ ignorable" +
+		"; GroupInstanceId string 7+ null=7+" +
+		"; RetentionTimeMs int64 2-4 ignorable" +
+		"; Topics []OffsetCommitRequestTopic 2+" +
 
-// NewResponse returns the response to this request: an OffsetCommitResponse
-// with all fields set to their defaults.
-func (*OffsetCommitRequest) NewResponse() *OffsetCommitResponse { return NewOffsetCommitResponse() }
+		"\nOffsetCommitRequestTopic:" +
+		" Name string 2-9 entity=topicName ignorable" +
+		"; TopicId uuid 10+ ignorable" +
+		"; Partitions []OffsetCommitRequestPartition 2+" +
+
+		"\nOffsetCommitRequestPartition:" +
+		" PartitionIndex int32 2+" +
+		"; CommittedOffset int64 2+" +
+		"; CommittedLeaderEpoch int32 6+ ignorable" +
+		"; CommittedMetadata string 2+ null=2+"
+}
 
 // SchemaFacts describes the fields for package kreflect.
 func (*OffsetCommitResponse) SchemaFacts() string {
-	return `
-OffsetCommitResponse: ThrottleTimeMs int32 3+ ignorable; Topics []OffsetCommitResponseTopic 2+
-OffsetCommitResponseTopic: Name string 2-9 entity=topicName ignorable; TopicId uuid 10+ ignorable; Partitions []OffsetCommitResponsePartition 2+
-OffsetCommitResponsePartition: PartitionIndex int32 2+; ErrorCode int16 2+`
+	return "" +
+		"\nOffsetCommitResponse:" +
+		" ThrottleTimeMs int32 3+ ignorable" +
+		"; Topics []OffsetCommitResponseTopic 2+" +
+
+		"\nOffsetCommitResponseTopic:" +
+		" Name string 2-9 entity=topicName ignorable" +
+		"; TopicId uuid 10+ ignorable" +
+		"; Partitions []OffsetCommitResponsePartition 2+" +
+
+		"\nOffsetCommitResponsePartition:" +
+		" PartitionIndex int32 2+" +
+		"; ErrorCode int16 2+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*OffsetDeleteRequest) SchemaFacts() string {
-	return `
-OffsetDeleteRequest: GroupId string 0+ entity=groupId; Topics []OffsetDeleteRequestTopic 0+
-OffsetDeleteRequestTopic: Name string 0+ entity=topicName key; Partitions []OffsetDeleteRequestPartition 0+
-OffsetDeleteRequestPartition: PartitionIndex int32 0+`
-}
+	return "" +
+		"\nOffsetDeleteRequest:" +
+		" GroupId string 0+ entity=groupId" +
+		"; Topics []OffsetDeleteRequestTopic 0+" +
 
-// NewResponse returns the response to this request: an OffsetDeleteResponse
-// with all fields set to their defaults.
-func (*OffsetDeleteRequest) NewResponse() *OffsetDeleteResponse { return NewOffsetDeleteResponse() }
+		"\nOffsetDeleteRequestTopic:" +
+		" Name string 0+ entity=topicName key" +
+		"; Partitions []OffsetDeleteRequestPartition 0+" +
 
-// FindTopic returns the first element of Topics with the given key, or nil if
-// there is none.
-func (m *OffsetDeleteRequest) FindTopic(name string) *OffsetDeleteRequestTopic {
-	for i := range m.Topics {
-		if e := &m.Topics[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
+		"\nOffsetDeleteRequestPartition:" +
+		" PartitionIndex int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*OffsetDeleteResponse) SchemaFacts() string {
-	return `
-OffsetDeleteResponse: ErrorCode int16 0+; ThrottleTimeMs int32 0+ ignorable; Topics []OffsetDeleteResponseTopic 0+
-OffsetDeleteResponseTopic: Name string 0+ entity=topicName key; Partitions []OffsetDeleteResponsePartition 0+
-OffsetDeleteResponsePartition: PartitionIndex int32 0+ key; ErrorCode int16 0+`
-}
+	return "" +
+		"\nOffsetDeleteResponse:" +
+		" ErrorCode int16 0+" +
+		"; ThrottleTimeMs int32 0+ ignorable" +
+		"; Topics []OffsetDeleteResponseTopic 0+" +
 
-// FindTopic returns the first element of Topics with the given key, or nil if
-// there is none.
-func (m *OffsetDeleteResponse) FindTopic(name string) *OffsetDeleteResponseTopic {
-	for i := range m.Topics {
-		if e := &m.Topics[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
-}
+		"\nOffsetDeleteResponseTopic:" +
+		" Name string 0+ entity=topicName key" +
+		"; Partitions []OffsetDeleteResponsePartition 0+" +
 
-// FindPartition returns the first element of Partitions with the given key, or
-// nil if there is none.
-func (m *OffsetDeleteResponseTopic) FindPartition(partitionIndex int32) *OffsetDeleteResponsePartition {
-	for i := range m.Partitions {
-		if e := &m.Partitions[i]; e.PartitionIndex == partitionIndex {
-			return e
-		}
-	}
-	return nil
+		"\nOffsetDeleteResponsePartition:" +
+		" PartitionIndex int32 0+ key" +
+		"; ErrorCode int16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*OffsetFetchRequest) SchemaFacts() string {
-	return `
-OffsetFetchRequest: GroupId string 1-7 entity=groupId; Topics []OffsetFetchRequestTopic 1-7 null=2-7; Groups []OffsetFetchRequestGroup 8+; RequireStable bool 7+
-OffsetFetchRequestTopic: Name string 1-7 entity=topicName; PartitionIndexes []int32 1-7
-OffsetFetchRequestGroup: GroupId string 8+ entity=groupId; MemberId string 9+ null=9+ ignorable; MemberEpoch int32 9+ ignorable; Topics []OffsetFetchRequestTopics 8+ null=8+
-OffsetFetchRequestTopics: Name string 8-9 entity=topicName ignorable; TopicId uuid 10+ ignorable; PartitionIndexes []int32 8+`
-}
+	return "" +
+		"\nOffsetFetchRequest:" +
+		" GroupId string 1-7 entity=groupId" +
+		"; Topics []OffsetFetchRequestTopic 1-7 null=2-7" +
+		"; Groups []OffsetFetchRequestGroup 8+" +
+		"; RequireStable bool 7+" +
 
-// NewResponse returns the response to this request: an OffsetFetchResponse
-// with all fields set to their defaults.
-func (*OffsetFetchRequest) NewResponse() *OffsetFetchResponse { return NewOffsetFetchResponse() }
+		"\nOffsetFetchRequestTopic:" +
+		" Name string 1-7 entity=topicName" +
+		"; PartitionIndexes []int32 1-7" +
+
+		"\nOffsetFetchRequestGroup:" +
+		" GroupId string 8+ entity=groupId" +
+		"; MemberId string 9+ null=9+ ignorable" +
+		"; MemberEpoch int32 9+ ignorable" +
+		"; Topics []OffsetFetchRequestTopics 8+ null=8+" +
+
+		"\nOffsetFetchRequestTopics:" +
+		" Name string 8-9 entity=topicName ignorable" +
+		"; TopicId uuid 10+ ignorable" +
+		"; PartitionIndexes []int32 8+"
+}
 
 // SchemaFacts describes the fields for package kreflect.
 func (*OffsetFetchResponse) SchemaFacts() string {
-	return `
-OffsetFetchResponse: ThrottleTimeMs int32 3+ ignorable; Topics []OffsetFetchResponseTopic 1-7; ErrorCode int16 2-7 ignorable; Groups []OffsetFetchResponseGroup 8+
-OffsetFetchResponseTopic: Name string 1-7 entity=topicName; Partitions []OffsetFetchResponsePartition 1-7
-OffsetFetchResponsePartition: PartitionIndex int32 1-7; CommittedOffset int64 1-7; CommittedLeaderEpoch int32 5-7 ignorable; Metadata string 1-7 null=1-7; ErrorCode int16 1-7
-OffsetFetchResponseGroup: GroupId string 8+ entity=groupId; Topics []OffsetFetchResponseTopics 8+; ErrorCode int16 8+
-OffsetFetchResponseTopics: Name string 8-9 entity=topicName ignorable; TopicId uuid 10+ ignorable; Partitions []OffsetFetchResponsePartitions 8+
-OffsetFetchResponsePartitions: PartitionIndex int32 8+; CommittedOffset int64 8+; CommittedLeaderEpoch int32 8+ ignorable; Metadata string 8+ null=8+; ErrorCode int16 8+`
+	return "" +
+		"\nOffsetFetchResponse:" +
+		" ThrottleTimeMs int32 3+ ignorable" +
+		"; Topics []OffsetFetchResponseTopic 1-7" +
+		"; ErrorCode int16 2-7 ignorable" +
+		"; Groups []OffsetFetchResponseGroup 8+" +
+
+		"\nOffsetFetchResponseTopic:" +
+		" Name string 1-7 entity=topicName" +
+		"; Partitions []OffsetFetchResponsePartition 1-7" +
+
+		"\nOffsetFetchResponsePartition:" +
+		" PartitionIndex int32 1-7" +
+		"; CommittedOffset int64 1-7" +
+		"; CommittedLeaderEpoch int32 5-7 ignorable" +
+		"; Metadata string 1-7 null=1-7" +
+		"; ErrorCode int16 1-7" +
+
+		"\nOffsetFetchResponseGroup:" +
+		" GroupId string 8+ entity=groupId" +
+		"; Topics []OffsetFetchResponseTopics 8+" +
+		"; ErrorCode int16 8+" +
+
+		"\nOffsetFetchResponseTopics:" +
+		" Name string 8-9 entity=topicName ignorable" +
+		"; TopicId uuid 10+ ignorable" +
+		"; Partitions []OffsetFetchResponsePartitions 8+" +
+
+		"\nOffsetFetchResponsePartitions:" +
+		" PartitionIndex int32 8+" +
+		"; CommittedOffset int64 8+" +
+		"; CommittedLeaderEpoch int32 8+ ignorable" +
+		"; Metadata string 8+ null=8+" +
+		"; ErrorCode int16 8+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*OffsetForLeaderEpochRequest) SchemaFacts() string {
-	return `
-OffsetForLeaderEpochRequest: ReplicaId int32 3+ entity=brokerId ignorable; Topics []OffsetForLeaderTopic 2+
-OffsetForLeaderTopic: Topic string 2+ entity=topicName key; Partitions []OffsetForLeaderPartition 2+
-OffsetForLeaderPartition: Partition int32 2+; CurrentLeaderEpoch int32 2+ ignorable; LeaderEpoch int32 2+`
-}
+	return "" +
+		"\nOffsetForLeaderEpochRequest:" +
+		" ReplicaId int32 3+ entity=brokerId ignorable" +
+		"; Topics []OffsetForLeaderTopic 2+" +
 
-// NewResponse returns the response to this request: an
-// OffsetForLeaderEpochResponse with all fields set to their defaults.
-func (*OffsetForLeaderEpochRequest) NewResponse() *OffsetForLeaderEpochResponse {
-	return NewOffsetForLeaderEpochResponse()
-}
+		"\nOffsetForLeaderTopic:" +
+		" Topic string 2+ entity=topicName key" +
+		"; Partitions []OffsetForLeaderPartition 2+" +
 
-// FindTopic returns the first element of Topics with the given key, or nil if
-// there is none.
-func (m *OffsetForLeaderEpochRequest) FindTopic(topic string) *OffsetForLeaderEpochRequestOffsetForLeaderTopic {
-	for i := range m.Topics {
-		if e := &m.Topics[i]; e.Topic == topic {
-			return e
-		}
-	}
-	return nil
+		"\nOffsetForLeaderPartition:" +
+		" Partition int32 2+" +
+		"; CurrentLeaderEpoch int32 2+ ignorable" +
+		"; LeaderEpoch int32 2+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*OffsetForLeaderEpochResponse) SchemaFacts() string {
-	return `
-OffsetForLeaderEpochResponse: ThrottleTimeMs int32 2+ ignorable; Topics []OffsetForLeaderTopicResult 2+
-OffsetForLeaderTopicResult: Topic string 2+ entity=topicName key; Partitions []EpochEndOffset 2+
-EpochEndOffset: ErrorCode int16 2+; Partition int32 2+; LeaderEpoch int32 2+ ignorable; EndOffset int64 2+`
-}
+	return "" +
+		"\nOffsetForLeaderEpochResponse:" +
+		" ThrottleTimeMs int32 2+ ignorable" +
+		"; Topics []OffsetForLeaderTopicResult 2+" +
 
-// FindTopic returns the first element of Topics with the given key, or nil if
-// there is none.
-func (m *OffsetForLeaderEpochResponse) FindTopic(topic string) *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult {
-	for i := range m.Topics {
-		if e := &m.Topics[i]; e.Topic == topic {
-			return e
-		}
-	}
-	return nil
+		"\nOffsetForLeaderTopicResult:" +
+		" Topic string 2+ entity=topicName key" +
+		"; Partitions []EpochEndOffset 2+" +
+
+		"\nEpochEndOffset:" +
+		" ErrorCode int16 2+" +
+		"; Partition int32 2+" +
+		"; LeaderEpoch int32 2+ ignorable" +
+		"; EndOffset int64 2+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ProduceRequest) SchemaFacts() string {
-	return `
-ProduceRequest: TransactionalId string 3+ null=3+ entity=transactionalId; Acks int16 3+; TimeoutMs int32 3+; TopicData []TopicProduceData 3+
-TopicProduceData: Name string 3-12 entity=topicName key ignorable; TopicId uuid 13+ key ignorable; PartitionData []PartitionProduceData 3+
-PartitionProduceData: Index int32 3+; Records records 3+ null=3+`
-}
+	return "" +
+		"\nProduceRequest:" +
+		" TransactionalId string 3+ null=3+ entity=transactionalId" +
+		"; Acks int16 3+" +
+		"; TimeoutMs int32 3+" +
+		"; TopicData []TopicProduceData 3+" +
 
-// NewResponse returns the response to this request: a ProduceResponse with all
-// fields set to their defaults.
-func (*ProduceRequest) NewResponse() *ProduceResponse { return NewProduceResponse() }
+		"\nTopicProduceData:" +
+		" Name string 3-12 entity=topicName key ignorable" +
+		"; TopicId uuid 13+ key ignorable" +
+		"; PartitionData []PartitionProduceData 3+" +
 
-// FindTopicData returns the first element of TopicData with the given key, or
-// nil if there is none. Some versions lack Name or TopicId. If no element
-// matches exactly, such a part of the key is ignored in elements where it has
-// its default, provided that another part matches.
-func (m *ProduceRequest) FindTopicData(name string, topicId kwire.UUID) *ProduceRequestTopicProduceData {
-	for i := range m.TopicData {
-		if e := &m.TopicData[i]; e.Name == name && e.TopicId == topicId {
-			return e
-		}
-	}
-	for i := range m.TopicData {
-		if e := &m.TopicData[i]; (e.Name == name || e.Name == "") &&
-			(e.TopicId == topicId || e.TopicId == (kwire.UUID{})) &&
-			!(e.Name == "" && e.TopicId == (kwire.UUID{})) {
-			return e
-		}
-	}
-	return nil
+		"\nPartitionProduceData:" +
+		" Index int32 3+" +
+		"; Records records 3+ null=3+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ProduceResponse) SchemaFacts() string {
-	return `
-ProduceResponse: Responses []TopicProduceResponse 3+; ThrottleTimeMs int32 3+ ignorable; NodeEndpoints []NodeEndpoint 10+ tag0=10+
-TopicProduceResponse: Name string 3-12 entity=topicName key ignorable; TopicId uuid 13+ key ignorable; PartitionResponses []PartitionProduceResponse 3+
-PartitionProduceResponse: Index int32 3+; ErrorCode int16 3+; BaseOffset int64 3+; LogAppendTimeMs int64 3+ ignorable; LogStartOffset int64 5+ ignorable; RecordErrors []BatchIndexAndErrorMessage 8+ ignorable; ErrorMessage string 8+ null=8+ ignorable; CurrentLeader LeaderIdAndEpoch 10+ tag0=10+
-BatchIndexAndErrorMessage: BatchIndex int32 8+; BatchIndexErrorMessage string 8+ null=8+
-LeaderIdAndEpoch: LeaderId int32 10+ entity=brokerId; LeaderEpoch int32 10+
-NodeEndpoint: NodeId int32 10+ entity=brokerId key; Host string 10+; Port int32 10+; Rack string 10+ null=10+`
-}
+	return "" +
+		"\nProduceResponse:" +
+		" Responses []TopicProduceResponse 3+" +
+		"; ThrottleTimeMs int32 3+ ignorable" +
+		"; NodeEndpoints []NodeEndpoint 10+ tag0=10+" +
 
-// FindResponse returns the first element of Responses with the given key, or
-// nil if there is none. Some versions lack Name or TopicId. If no element
-// matches exactly, such a part of the key is ignored in elements where it has
-// its default, provided that another part matches.
-func (m *ProduceResponse) FindResponse(name string, topicId kwire.UUID) *ProduceResponseTopicProduceResponse {
-	for i := range m.Responses {
-		if e := &m.Responses[i]; e.Name == name && e.TopicId == topicId {
-			return e
-		}
-	}
-	for i := range m.Responses {
-		if e := &m.Responses[i]; (e.Name == name || e.Name == "") &&
-			(e.TopicId == topicId || e.TopicId == (kwire.UUID{})) &&
-			!(e.Name == "" && e.TopicId == (kwire.UUID{})) {
-			return e
-		}
-	}
-	return nil
-}
+		"\nTopicProduceResponse:" +
+		" Name string 3-12 entity=topicName key ignorable" +
+		"; TopicId uuid 13+ key ignorable" +
+		"; PartitionResponses []PartitionProduceResponse 3+" +
 
-// FindNodeEndpoint returns the first element of NodeEndpoints with the given
-// key, or nil if there is none.
-func (m *ProduceResponse) FindNodeEndpoint(nodeId int32) *ProduceResponseNodeEndpoint {
-	for i := range m.NodeEndpoints {
-		if e := &m.NodeEndpoints[i]; e.NodeId == nodeId {
-			return e
-		}
-	}
-	return nil
+		"\nPartitionProduceResponse:" +
+		" Index int32 3+" +
+		"; ErrorCode int16 3+" +
+		"; BaseOffset int64 3+" +
+		"; LogAppendTimeMs int64 3+ ignorable" +
+		"; LogStartOffset int64 5+ ignorable" +
+		"; RecordErrors []BatchIndexAndErrorMessage 8+ ignorable" +
+		"; ErrorMessage string 8+ null=8+ ignorable" +
+		"; CurrentLeader LeaderIdAndEpoch 10+ tag0=10+" +
+
+		"\nBatchIndexAndErrorMessage:" +
+		" BatchIndex int32 8+" +
+		"; BatchIndexErrorMessage string 8+ null=8+" +
+
+		"\nLeaderIdAndEpoch:" +
+		" LeaderId int32 10+ entity=brokerId" +
+		"; LeaderEpoch int32 10+" +
+
+		"\nNodeEndpoint:" +
+		" NodeId int32 10+ entity=brokerId key" +
+		"; Host string 10+" +
+		"; Port int32 10+" +
+		"; Rack string 10+ null=10+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*PushTelemetryRequest) SchemaFacts() string {
-	return `
-PushTelemetryRequest: ClientInstanceId uuid 0+; SubscriptionId int32 0+; Terminating bool 0+; CompressionType int8 0+; Metrics bytes 0+`
+	return "" +
+		"\nPushTelemetryRequest:" +
+		" ClientInstanceId uuid 0+" +
+		"; SubscriptionId int32 0+" +
+		"; Terminating bool 0+" +
+		"; CompressionType int8 0+" +
+		"; Metrics bytes 0+"
 }
-
-// NewResponse returns the response to this request: a PushTelemetryResponse
-// with all fields set to their defaults.
-func (*PushTelemetryRequest) NewResponse() *PushTelemetryResponse { return NewPushTelemetryResponse() }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*PushTelemetryResponse) SchemaFacts() string {
-	return `
-PushTelemetryResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+`
+	return "" +
+		"\nPushTelemetryResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ReadShareGroupStateRequest) SchemaFacts() string {
-	return `
-ReadShareGroupStateRequest: GroupId string 0+; Topics []ReadStateData 0+
-ReadStateData: TopicId uuid 0+; Partitions []PartitionData 0+
-PartitionData: Partition int32 0+; LeaderEpoch int32 0+`
-}
+	return "" +
+		"\nReadShareGroupStateRequest:" +
+		" GroupId string 0+" +
+		"; Topics []ReadStateData 0+" +
 
-// NewResponse returns the response to this request: a
-// ReadShareGroupStateResponse with all fields set to their defaults.
-func (*ReadShareGroupStateRequest) NewResponse() *ReadShareGroupStateResponse {
-	return NewReadShareGroupStateResponse()
+		"\nReadStateData:" +
+		" TopicId uuid 0+" +
+		"; Partitions []PartitionData 0+" +
+
+		"\nPartitionData:" +
+		" Partition int32 0+" +
+		"; LeaderEpoch int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ReadShareGroupStateResponse) SchemaFacts() string {
-	return `
-ReadShareGroupStateResponse: Results []ReadStateResult 0+
-ReadStateResult: TopicId uuid 0+; Partitions []PartitionResult 0+
-PartitionResult: Partition int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+; StateEpoch int32 0+; StartOffset int64 0+; StateBatches []StateBatch 0+
-StateBatch: FirstOffset int64 0+; LastOffset int64 0+; DeliveryState int8 0+; DeliveryCount int16 0+`
+	return "" +
+		"\nReadShareGroupStateResponse:" +
+		" Results []ReadStateResult 0+" +
+
+		"\nReadStateResult:" +
+		" TopicId uuid 0+" +
+		"; Partitions []PartitionResult 0+" +
+
+		"\nPartitionResult:" +
+		" Partition int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+" +
+		"; StateEpoch int32 0+" +
+		"; StartOffset int64 0+" +
+		"; StateBatches []StateBatch 0+" +
+
+		"\nStateBatch:" +
+		" FirstOffset int64 0+" +
+		"; LastOffset int64 0+" +
+		"; DeliveryState int8 0+" +
+		"; DeliveryCount int16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ReadShareGroupStateSummaryRequest) SchemaFacts() string {
-	return `
-ReadShareGroupStateSummaryRequest: GroupId string 0+; Topics []ReadStateSummaryData 0+
-ReadStateSummaryData: TopicId uuid 0+; Partitions []PartitionData 0+
-PartitionData: Partition int32 0+; LeaderEpoch int32 0+`
-}
+	return "" +
+		"\nReadShareGroupStateSummaryRequest:" +
+		" GroupId string 0+" +
+		"; Topics []ReadStateSummaryData 0+" +
 
-// NewResponse returns the response to this request: a
-// ReadShareGroupStateSummaryResponse with all fields set to their defaults.
-func (*ReadShareGroupStateSummaryRequest) NewResponse() *ReadShareGroupStateSummaryResponse {
-	return NewReadShareGroupStateSummaryResponse()
+		"\nReadStateSummaryData:" +
+		" TopicId uuid 0+" +
+		"; Partitions []PartitionData 0+" +
+
+		"\nPartitionData:" +
+		" Partition int32 0+" +
+		"; LeaderEpoch int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ReadShareGroupStateSummaryResponse) SchemaFacts() string {
-	return `
-ReadShareGroupStateSummaryResponse: Results []ReadStateSummaryResult 0+
-ReadStateSummaryResult: TopicId uuid 0+; Partitions []PartitionResult 0+
-PartitionResult: Partition int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+; StateEpoch int32 0+; LeaderEpoch int32 0+; StartOffset int64 0+; DeliveryCompleteCount int32 1+ ignorable`
+	return "" +
+		"\nReadShareGroupStateSummaryResponse:" +
+		" Results []ReadStateSummaryResult 0+" +
+
+		"\nReadStateSummaryResult:" +
+		" TopicId uuid 0+" +
+		"; Partitions []PartitionResult 0+" +
+
+		"\nPartitionResult:" +
+		" Partition int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+" +
+		"; StateEpoch int32 0+" +
+		"; LeaderEpoch int32 0+" +
+		"; StartOffset int64 0+" +
+		"; DeliveryCompleteCount int32 1+ ignorable"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*RemoveRaftVoterRequest) SchemaFacts() string {
-	return `
-RemoveRaftVoterRequest: ClusterId string 0+ null=0+; VoterId int32 0+; VoterDirectoryId uuid 0+`
-}
-
-// NewResponse returns the response to this request: a RemoveRaftVoterResponse
-// with all fields set to their defaults.
-func (*RemoveRaftVoterRequest) NewResponse() *RemoveRaftVoterResponse {
-	return NewRemoveRaftVoterResponse()
+	return "" +
+		"\nRemoveRaftVoterRequest:" +
+		" ClusterId string 0+ null=0+" +
+		"; VoterId int32 0+" +
+		"; VoterDirectoryId uuid 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*RemoveRaftVoterResponse) SchemaFacts() string {
-	return `
-RemoveRaftVoterResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+ ignorable`
+	return "" +
+		"\nRemoveRaftVoterResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+ ignorable"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*RenewDelegationTokenRequest) SchemaFacts() string {
-	return `
-RenewDelegationTokenRequest: Hmac bytes 1+; RenewPeriodMs int64 1+`
-}
-
-// NewResponse returns the response to this request: a
-// RenewDelegationTokenResponse with all fields set to their defaults.
-func (*RenewDelegationTokenRequest) NewResponse() *RenewDelegationTokenResponse {
-	return NewRenewDelegationTokenResponse()
+	return "" +
+		"\nRenewDelegationTokenRequest:" +
+		" Hmac bytes 1+" +
+		"; RenewPeriodMs int64 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*RenewDelegationTokenResponse) SchemaFacts() string {
-	return `
-RenewDelegationTokenResponse: ErrorCode int16 1+; ExpiryTimestampMs int64 1+; ThrottleTimeMs int32 1+`
+	return "" +
+		"\nRenewDelegationTokenResponse:" +
+		" ErrorCode int16 1+" +
+		"; ExpiryTimestampMs int64 1+" +
+		"; ThrottleTimeMs int32 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*RequestHeader) SchemaFacts() string {
-	return `
-RequestHeader: RequestApiKey int16 1+; RequestApiVersion int16 1+; CorrelationId int32 1+; ClientId string 1+ null=1+ flexible=none`
+	return "" +
+		"\nRequestHeader:" +
+		" RequestApiKey int16 1+" +
+		"; RequestApiVersion int16 1+" +
+		"; CorrelationId int32 1+" +
+		"; ClientId string 1+ null=1+ flexible=none"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ResponseHeader) SchemaFacts() string {
-	return `
-ResponseHeader: CorrelationId int32 0+`
+	return "" +
+		"\nResponseHeader:" +
+		" CorrelationId int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*SaslAuthenticateRequest) SchemaFacts() string {
-	return `
-SaslAuthenticateRequest: AuthBytes bytes 0+`
-}
-
-// NewResponse returns the response to this request: a SaslAuthenticateResponse
-// with all fields set to their defaults.
-func (*SaslAuthenticateRequest) NewResponse() *SaslAuthenticateResponse {
-	return NewSaslAuthenticateResponse()
+	return "" +
+		"\nSaslAuthenticateRequest:" +
+		" AuthBytes bytes 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*SaslAuthenticateResponse) SchemaFacts() string {
-	return `
-SaslAuthenticateResponse: ErrorCode int16 0+; ErrorMessage string 0+ null=0+; AuthBytes bytes 0+; SessionLifetimeMs int64 1+ ignorable`
+	return "" +
+		"\nSaslAuthenticateResponse:" +
+		" ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+" +
+		"; AuthBytes bytes 0+" +
+		"; SessionLifetimeMs int64 1+ ignorable"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*SaslHandshakeRequest) SchemaFacts() string {
-	return `
-SaslHandshakeRequest: Mechanism string 0+`
+	return "" +
+		"\nSaslHandshakeRequest:" +
+		" Mechanism string 0+"
 }
-
-// NewResponse returns the response to this request: a SaslHandshakeResponse
-// with all fields set to their defaults.
-func (*SaslHandshakeRequest) NewResponse() *SaslHandshakeResponse { return NewSaslHandshakeResponse() }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*SaslHandshakeResponse) SchemaFacts() string {
-	return `
-SaslHandshakeResponse: ErrorCode int16 0+; Mechanisms []string 0+`
+	return "" +
+		"\nSaslHandshakeResponse:" +
+		" ErrorCode int16 0+" +
+		"; Mechanisms []string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareAcknowledgeRequest) SchemaFacts() string {
-	return `
-ShareAcknowledgeRequest: GroupId string 1+ null=1+ entity=groupId; MemberId string 1+ null=1+; ShareSessionEpoch int32 1+; IsRenewAck bool 2+; Topics []AcknowledgeTopic 1+
-AcknowledgeTopic: TopicId uuid 1+ key; Partitions []AcknowledgePartition 1+
-AcknowledgePartition: PartitionIndex int32 1+ key; AcknowledgementBatches []AcknowledgementBatch 1+
-AcknowledgementBatch: FirstOffset int64 1+; LastOffset int64 1+; AcknowledgeTypes []int8 1+`
-}
+	return "" +
+		"\nShareAcknowledgeRequest:" +
+		" GroupId string 1+ null=1+ entity=groupId" +
+		"; MemberId string 1+ null=1+" +
+		"; ShareSessionEpoch int32 1+" +
+		"; IsRenewAck bool 2+" +
+		"; Topics []AcknowledgeTopic 1+" +
 
-// NewResponse returns the response to this request: a ShareAcknowledgeResponse
-// with all fields set to their defaults.
-func (*ShareAcknowledgeRequest) NewResponse() *ShareAcknowledgeResponse {
-	return NewShareAcknowledgeResponse()
-}
+		"\nAcknowledgeTopic:" +
+		" TopicId uuid 1+ key" +
+		"; Partitions []AcknowledgePartition 1+" +
 
-// FindTopic returns the first element of Topics with the given key, or nil if
-// there is none.
-func (m *ShareAcknowledgeRequest) FindTopic(topicId kwire.UUID) *ShareAcknowledgeRequestAcknowledgeTopic {
-	for i := range m.Topics {
-		if e := &m.Topics[i]; e.TopicId == topicId {
-			return e
-		}
-	}
-	return nil
-}
+		"\nAcknowledgePartition:" +
+		" PartitionIndex int32 1+ key" +
+		"; AcknowledgementBatches []AcknowledgementBatch 1+" +
 
-// FindPartition returns the first element of Partitions with the given key, or
-// nil if there is none.
-func (m *ShareAcknowledgeRequestAcknowledgeTopic) FindPartition(partitionIndex int32) *ShareAcknowledgeRequestAcknowledgePartition {
-	for i := range m.Partitions {
-		if e := &m.Partitions[i]; e.PartitionIndex == partitionIndex {
-			return e
-		}
-	}
-	return nil
+		"\nAcknowledgementBatch:" +
+		" FirstOffset int64 1+" +
+		"; LastOffset int64 1+" +
+		"; AcknowledgeTypes []int8 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareAcknowledgeResponse) SchemaFacts() string {
-	return `
-ShareAcknowledgeResponse: ThrottleTimeMs int32 1+; ErrorCode int16 1+; ErrorMessage string 1+ null=1+; AcquisitionLockTimeoutMs int32 2+ ignorable; Responses []ShareAcknowledgeTopicResponse 1+; NodeEndpoints []NodeEndpoint 1+
-ShareAcknowledgeTopicResponse: TopicId uuid 1+ key; Partitions []PartitionData 1+
-PartitionData: PartitionIndex int32 1+; ErrorCode int16 1+; ErrorMessage string 1+ null=1+; CurrentLeader LeaderIdAndEpoch 1+
-LeaderIdAndEpoch: LeaderId int32 1+; LeaderEpoch int32 1+
-NodeEndpoint: NodeId int32 1+ entity=brokerId key; Host string 1+; Port int32 1+; Rack string 1+ null=1+`
-}
+	return "" +
+		"\nShareAcknowledgeResponse:" +
+		" ThrottleTimeMs int32 1+" +
+		"; ErrorCode int16 1+" +
+		"; ErrorMessage string 1+ null=1+" +
+		"; AcquisitionLockTimeoutMs int32 2+ ignorable" +
+		"; Responses []ShareAcknowledgeTopicResponse 1+" +
+		"; NodeEndpoints []NodeEndpoint 1+" +
 
-// FindResponse returns the first element of Responses with the given key, or
-// nil if there is none.
-func (m *ShareAcknowledgeResponse) FindResponse(topicId kwire.UUID) *ShareAcknowledgeResponseTopicResponse {
-	for i := range m.Responses {
-		if e := &m.Responses[i]; e.TopicId == topicId {
-			return e
-		}
-	}
-	return nil
-}
+		"\nShareAcknowledgeTopicResponse:" +
+		" TopicId uuid 1+ key" +
+		"; Partitions []PartitionData 1+" +
 
-// FindNodeEndpoint returns the first element of NodeEndpoints with the given
-// key, or nil if there is none.
-func (m *ShareAcknowledgeResponse) FindNodeEndpoint(nodeId int32) *ShareAcknowledgeResponseNodeEndpoint {
-	for i := range m.NodeEndpoints {
-		if e := &m.NodeEndpoints[i]; e.NodeId == nodeId {
-			return e
-		}
-	}
-	return nil
+		"\nPartitionData:" +
+		" PartitionIndex int32 1+" +
+		"; ErrorCode int16 1+" +
+		"; ErrorMessage string 1+ null=1+" +
+		"; CurrentLeader LeaderIdAndEpoch 1+" +
+
+		"\nLeaderIdAndEpoch:" +
+		" LeaderId int32 1+" +
+		"; LeaderEpoch int32 1+" +
+
+		"\nNodeEndpoint:" +
+		" NodeId int32 1+ entity=brokerId key" +
+		"; Host string 1+" +
+		"; Port int32 1+" +
+		"; Rack string 1+ null=1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareFetchRequest) SchemaFacts() string {
-	return `
-ShareFetchRequest: GroupId string 1+ null=1+ entity=groupId; MemberId string 1+ null=1+; ShareSessionEpoch int32 1+; MaxWaitMs int32 1+; MinBytes int32 1+; MaxBytes int32 1+; MaxRecords int32 1+; BatchSize int32 1+; ShareAcquireMode int8 2+ ignorable; IsRenewAck bool 2+; Topics []FetchTopic 1+; ForgottenTopicsData []ForgottenTopic 1+
-FetchTopic: TopicId uuid 1+ key; Partitions []FetchPartition 1+
-FetchPartition: PartitionIndex int32 1+ key; AcknowledgementBatches []AcknowledgementBatch 1+
-AcknowledgementBatch: FirstOffset int64 1+; LastOffset int64 1+; AcknowledgeTypes []int8 1+
-ForgottenTopic: TopicId uuid 1+; Partitions []int32 1+`
-}
+	return "" +
+		"\nShareFetchRequest:" +
+		" GroupId string 1+ null=1+ entity=groupId" +
+		"; MemberId string 1+ null=1+" +
+		"; ShareSessionEpoch int32 1+" +
+		"; MaxWaitMs int32 1+" +
+		"; MinBytes int32 1+" +
+		"; MaxBytes int32 1+" +
+		"; MaxRecords int32 1+" +
+		"; BatchSize int32 1+" +
+		"; ShareAcquireMode int8 2+ ignorable" +
+		"; IsRenewAck bool 2+" +
+		"; Topics []FetchTopic 1+" +
+		"; ForgottenTopicsData []ForgottenTopic 1+" +
 
-// NewResponse returns the response to this request: a ShareFetchResponse with
-// all fields set to their defaults.
-func (*ShareFetchRequest) NewResponse() *ShareFetchResponse { return NewShareFetchResponse() }
+		"\nFetchTopic:" +
+		" TopicId uuid 1+ key" +
+		"; Partitions []FetchPartition 1+" +
 
-// FindTopic returns the first element of Topics with the given key, or nil if
-// there is none.
-func (m *ShareFetchRequest) FindTopic(topicId kwire.UUID) *ShareFetchRequestFetchTopic {
-	for i := range m.Topics {
-		if e := &m.Topics[i]; e.TopicId == topicId {
-			return e
-		}
-	}
-	return nil
-}
+		"\nFetchPartition:" +
+		" PartitionIndex int32 1+ key" +
+		"; AcknowledgementBatches []AcknowledgementBatch 1+" +
 
-// FindPartition returns the first element of Partitions with the given key, or
-// nil if there is none.
-func (m *ShareFetchRequestFetchTopic) FindPartition(partitionIndex int32) *ShareFetchRequestFetchPartition {
-	for i := range m.Partitions {
-		if e := &m.Partitions[i]; e.PartitionIndex == partitionIndex {
-			return e
-		}
-	}
-	return nil
+		"\nAcknowledgementBatch:" +
+		" FirstOffset int64 1+" +
+		"; LastOffset int64 1+" +
+		"; AcknowledgeTypes []int8 1+" +
+
+		"\nForgottenTopic:" +
+		" TopicId uuid 1+" +
+		"; Partitions []int32 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareFetchResponse) SchemaFacts() string {
-	return `
-ShareFetchResponse: ThrottleTimeMs int32 1+; ErrorCode int16 1+; ErrorMessage string 1+ null=1+; AcquisitionLockTimeoutMs int32 1+; Responses []ShareFetchableTopicResponse 1+; NodeEndpoints []NodeEndpoint 1+
-ShareFetchableTopicResponse: TopicId uuid 1+ key; Partitions []PartitionData 1+
-PartitionData: PartitionIndex int32 1+; ErrorCode int16 1+; ErrorMessage string 1+ null=1+; AcknowledgeErrorCode int16 1+; AcknowledgeErrorMessage string 1+ null=1+; CurrentLeader LeaderIdAndEpoch 1+; Records records 1+; AcquiredRecords []AcquiredRecords 1+
-LeaderIdAndEpoch: LeaderId int32 1+; LeaderEpoch int32 1+
-AcquiredRecords: FirstOffset int64 1+; LastOffset int64 1+; DeliveryCount int16 1+
-NodeEndpoint: NodeId int32 1+ entity=brokerId key; Host string 1+; Port int32 1+; Rack string 1+ null=1+`
-}
+	return "" +
+		"\nShareFetchResponse:" +
+		" ThrottleTimeMs int32 1+" +
+		"; ErrorCode int16 1+" +
+		"; ErrorMessage string 1+ null=1+" +
+		"; AcquisitionLockTimeoutMs int32 1+" +
+		"; Responses []ShareFetchableTopicResponse 1+" +
+		"; NodeEndpoints []NodeEndpoint 1+" +
 
-// FindResponse returns the first element of Responses with the given key, or
-// nil if there is none.
-func (m *ShareFetchResponse) FindResponse(topicId kwire.UUID) *ShareFetchResponseShareFetchableTopicResponse {
-	for i := range m.Responses {
-		if e := &m.Responses[i]; e.TopicId == topicId {
-			return e
-		}
-	}
-	return nil
-}
+		"\nShareFetchableTopicResponse:" +
+		" TopicId uuid 1+ key" +
+		"; Partitions []PartitionData 1+" +
 
-// FindNodeEndpoint returns the first element of NodeEndpoints with the given
-// key, or nil if there is none.
-func (m *ShareFetchResponse) FindNodeEndpoint(nodeId int32) *ShareFetchResponseNodeEndpoint {
-	for i := range m.NodeEndpoints {
-		if e := &m.NodeEndpoints[i]; e.NodeId == nodeId {
-			return e
-		}
-	}
-	return nil
+		"\nPartitionData:" +
+		" PartitionIndex int32 1+" +
+		"; ErrorCode int16 1+" +
+		"; ErrorMessage string 1+ null=1+" +
+		"; AcknowledgeErrorCode int16 1+" +
+		"; AcknowledgeErrorMessage string 1+ null=1+" +
+		"; CurrentLeader LeaderIdAndEpoch 1+" +
+		"; Records records 1+" +
+		"; AcquiredRecords []AcquiredRecords 1+" +
+
+		"\nLeaderIdAndEpoch:" +
+		" LeaderId int32 1+" +
+		"; LeaderEpoch int32 1+" +
+
+		"\nAcquiredRecords:" +
+		" FirstOffset int64 1+" +
+		"; LastOffset int64 1+" +
+		"; DeliveryCount int16 1+" +
+
+		"\nNodeEndpoint:" +
+		" NodeId int32 1+ entity=brokerId key" +
+		"; Host string 1+" +
+		"; Port int32 1+" +
+		"; Rack string 1+ null=1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareGroupDescribeRequest) SchemaFacts() string {
-	return `
-ShareGroupDescribeRequest: GroupIds []string 1+ entity=groupId; IncludeAuthorizedOperations bool 1+`
-}
-
-// NewResponse returns the response to this request: a
-// ShareGroupDescribeResponse with all fields set to their defaults.
-func (*ShareGroupDescribeRequest) NewResponse() *ShareGroupDescribeResponse {
-	return NewShareGroupDescribeResponse()
+	return "" +
+		"\nShareGroupDescribeRequest:" +
+		" GroupIds []string 1+ entity=groupId" +
+		"; IncludeAuthorizedOperations bool 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareGroupDescribeResponse) SchemaFacts() string {
-	return `
-ShareGroupDescribeResponse: ThrottleTimeMs int32 1+; Groups []DescribedGroup 1+
-DescribedGroup: ErrorCode int16 1+; ErrorMessage string 1+ null=1+; GroupId string 1+ entity=groupId; GroupState string 1+; GroupEpoch int32 1+; AssignmentEpoch int32 1+; AssignorName string 1+; Members []Member 1+; AuthorizedOperations int32 1+
-Member: MemberId string 1+; RackId string 1+ null=1+; MemberEpoch int32 1+; ClientId string 1+; ClientHost string 1+; SubscribedTopicNames []string 1+ entity=topicName; Assignment Assignment 1+
-TopicPartitions: TopicId uuid 1+; TopicName string 1+ entity=topicName; Partitions []int32 1+
-Assignment: TopicPartitions []TopicPartitions 1+`
+	return "" +
+		"\nShareGroupDescribeResponse:" +
+		" ThrottleTimeMs int32 1+" +
+		"; Groups []DescribedGroup 1+" +
+
+		"\nDescribedGroup:" +
+		" ErrorCode int16 1+" +
+		"; ErrorMessage string 1+ null=1+" +
+		"; GroupId string 1+ entity=groupId" +
+		"; GroupState string 1+" +
+		"; GroupEpoch int32 1+" +
+		"; AssignmentEpoch int32 1+" +
+		"; AssignorName string 1+" +
+		"; Members []Member 1+" +
+		"; AuthorizedOperations int32 1+" +
+
+		"\nMember:" +
+		" MemberId string 1+" +
+		"; RackId string 1+ null=1+" +
+		"; MemberEpoch int32 1+" +
+		"; ClientId string 1+" +
+		"; ClientHost string 1+" +
+		"; SubscribedTopicNames []string 1+ entity=topicName" +
+		"; Assignment Assignment 1+" +
+
+		"\nTopicPartitions:" +
+		" TopicId uuid 1+" +
+		"; TopicName string 1+ entity=topicName" +
+		"; Partitions []int32 1+" +
+
+		"\nAssignment:" +
+		" TopicPartitions []TopicPartitions 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareGroupHeartbeatRequest) SchemaFacts() string {
-	return `
-ShareGroupHeartbeatRequest: GroupId string 1+ entity=groupId; MemberId string 1+; MemberEpoch int32 1+; RackId string 1+ null=1+; SubscribedTopicNames []string 1+ null=1+ entity=topicName`
-}
-
-// NewResponse returns the response to this request: a
-// ShareGroupHeartbeatResponse with all fields set to their defaults.
-func (*ShareGroupHeartbeatRequest) NewResponse() *ShareGroupHeartbeatResponse {
-	return NewShareGroupHeartbeatResponse()
+	return "" +
+		"\nShareGroupHeartbeatRequest:" +
+		" GroupId string 1+ entity=groupId" +
+		"; MemberId string 1+" +
+		"; MemberEpoch int32 1+" +
+		"; RackId string 1+ null=1+" +
+		"; SubscribedTopicNames []string 1+ null=1+ entity=topicName"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareGroupHeartbeatResponse) SchemaFacts() string {
-	return `
-ShareGroupHeartbeatResponse: ThrottleTimeMs int32 1+; ErrorCode int16 1+; ErrorMessage string 1+ null=1+; MemberId string 1+ null=1+; MemberEpoch int32 1+; HeartbeatIntervalMs int32 1+; Assignment Assignment 1+ null=1+
-Assignment: TopicPartitions []TopicPartitions 1+
-TopicPartitions: TopicId uuid 1+; Partitions []int32 1+`
+	return "" +
+		"\nShareGroupHeartbeatResponse:" +
+		" ThrottleTimeMs int32 1+" +
+		"; ErrorCode int16 1+" +
+		"; ErrorMessage string 1+ null=1+" +
+		"; MemberId string 1+ null=1+" +
+		"; MemberEpoch int32 1+" +
+		"; HeartbeatIntervalMs int32 1+" +
+		"; Assignment Assignment 1+ null=1+" +
+
+		"\nAssignment:" +
+		" TopicPartitions []TopicPartitions 1+" +
+
+		"\nTopicPartitions:" +
+		" TopicId uuid 1+" +
+		"; Partitions []int32 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*SnapshotFooterRecord) SchemaFacts() string {
-	return `
-SnapshotFooterRecord: Version int16 0+`
+	return "" +
+		"\nSnapshotFooterRecord:" +
+		" Version int16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*SnapshotHeaderRecord) SchemaFacts() string {
-	return `
-SnapshotHeaderRecord: Version int16 0+; LastContainedLogTimestamp int64 0+`
+	return "" +
+		"\nSnapshotHeaderRecord:" +
+		" Version int16 0+" +
+		"; LastContainedLogTimestamp int64 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*StreamsGroupDescribeRequest) SchemaFacts() string {
-	return `
-StreamsGroupDescribeRequest: GroupIds []string 0+ entity=groupId; IncludeAuthorizedOperations bool 0+; IncludeTopologyDescription bool 1+`
-}
-
-// NewResponse returns the response to this request: a
-// StreamsGroupDescribeResponse with all fields set to their defaults.
-func (*StreamsGroupDescribeRequest) NewResponse() *StreamsGroupDescribeResponse {
-	return NewStreamsGroupDescribeResponse()
+	return "" +
+		"\nStreamsGroupDescribeRequest:" +
+		" GroupIds []string 0+ entity=groupId" +
+		"; IncludeAuthorizedOperations bool 0+" +
+		"; IncludeTopologyDescription bool 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*StreamsGroupDescribeResponse) SchemaFacts() string {
-	return `
-StreamsGroupDescribeResponse: ThrottleTimeMs int32 0+; Groups []DescribedGroup 0+
-DescribedGroup: ErrorCode int16 0+; ErrorMessage string 0+ null=0+; GroupId string 0+ entity=groupId; GroupState string 0+; GroupEpoch int32 0+; AssignmentEpoch int32 0+; Topology Topology 0+ null=0+; Members []Member 0+; AuthorizedOperations int32 0+; TopologyDescription TopologyDescription 1+ null=1+; TopologyDescriptionStatus int8 1+; AssignorName string 1+ null=1+ ignorable
-Topology: Epoch int32 0+; Subtopologies []Subtopology 0+ null=0+
-Subtopology: SubtopologyId string 0+; SourceTopics []string 0+ entity=topicName; RepartitionSinkTopics []string 0+ entity=topicName; StateChangelogTopics []TopicInfo 0+; RepartitionSourceTopics []TopicInfo 0+
-Member: MemberId string 0+; MemberEpoch int32 0+; InstanceId string 0+ null=0+; RackId string 0+ null=0+; ClientId string 0+; ClientHost string 0+; TopologyEpoch int32 0+; ProcessId string 0+; UserEndpoint Endpoint 0+ null=0+; ClientTags []KeyValue 0+; TaskOffsets []TaskOffset 0+; TaskEndOffsets []TaskOffset 0+; Assignment Assignment 0+; TargetAssignment Assignment 0+; IsClassic bool 0+
-Endpoint: Host string 0+; Port uint16 0+
-TaskOffset: SubtopologyId string 0+; Partition int32 0+; Offset int64 0+
-Assignment: ActiveTasks []TaskIds 0+; StandbyTasks []TaskIds 0+; WarmupTasks []TaskIds 0+
-TaskIds: SubtopologyId string 0+; Partitions []int32 0+
-KeyValue: Key string 0+; Value string 0+
-TopicInfo: Name string 0+ entity=topicName; Partitions int32 0+; ReplicationFactor int16 0+; TopicConfigs []KeyValue 0+
-TopologyDescription: Subtopologies []TopologyDescriptionSubtopology 1+; GlobalStores []TopologyDescriptionGlobalStore 1+
-TopologyDescriptionSubtopology: SubtopologyId string 1+; Nodes []TopologyDescriptionNode 1+
-TopologyDescriptionNode: Name string 1+; NodeType int8 1+; SourceTopics []string 1+ entity=topicName; SinkTopic string 1+ null=1+ entity=topicName; Stores []string 1+; Successors []string 1+
-TopologyDescriptionGlobalStore: Source TopologyDescriptionNode 1+; Processor TopologyDescriptionNode 1+`
+	return "" +
+		"\nStreamsGroupDescribeResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; Groups []DescribedGroup 0+" +
+
+		"\nDescribedGroup:" +
+		" ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+" +
+		"; GroupId string 0+ entity=groupId" +
+		"; GroupState string 0+" +
+		"; GroupEpoch int32 0+" +
+		"; AssignmentEpoch int32 0+" +
+		"; Topology Topology 0+ null=0+" +
+		"; Members []Member 0+" +
+		"; AuthorizedOperations int32 0+" +
+		"; TopologyDescription TopologyDescription 1+ null=1+" +
+		"; TopologyDescriptionStatus int8 1+" +
+		"; AssignorName string 1+ null=1+ ignorable" +
+
+		"\nTopology:" +
+		" Epoch int32 0+" +
+		"; Subtopologies []Subtopology 0+ null=0+" +
+
+		"\nSubtopology:" +
+		" SubtopologyId string 0+" +
+		"; SourceTopics []string 0+ entity=topicName" +
+		"; RepartitionSinkTopics []string 0+ entity=topicName" +
+		"; StateChangelogTopics []TopicInfo 0+" +
+		"; RepartitionSourceTopics []TopicInfo 0+" +
+
+		"\nMember:" +
+		" MemberId string 0+" +
+		"; MemberEpoch int32 0+" +
+		"; InstanceId string 0+ null=0+" +
+		"; RackId string 0+ null=0+" +
+		"; ClientId string 0+" +
+		"; ClientHost string 0+" +
+		"; TopologyEpoch int32 0+" +
+		"; ProcessId string 0+" +
+		"; UserEndpoint Endpoint 0+ null=0+" +
+		"; ClientTags []KeyValue 0+" +
+		"; TaskOffsets []TaskOffset 0+" +
+		"; TaskEndOffsets []TaskOffset 0+" +
+		"; Assignment Assignment 0+" +
+		"; TargetAssignment Assignment 0+" +
+		"; IsClassic bool 0+" +
+
+		"\nEndpoint:" +
+		" Host string 0+" +
+		"; Port uint16 0+" +
+
+		"\nTaskOffset:" +
+		" SubtopologyId string 0+" +
+		"; Partition int32 0+" +
+		"; Offset int64 0+" +
+
+		"\nAssignment:" +
+		" ActiveTasks []TaskIds 0+" +
+		"; StandbyTasks []TaskIds 0+" +
+		"; WarmupTasks []TaskIds 0+" +
+
+		"\nTaskIds:" +
+		" SubtopologyId string 0+" +
+		"; Partitions []int32 0+" +
+
+		"\nKeyValue:" +
+		" Key string 0+" +
+		"; Value string 0+" +
+
+		"\nTopicInfo:" +
+		" Name string 0+ entity=topicName" +
+		"; Partitions int32 0+" +
+		"; ReplicationFactor int16 0+" +
+		"; TopicConfigs []KeyValue 0+" +
+
+		"\nTopologyDescription:" +
+		" Subtopologies []TopologyDescriptionSubtopology 1+" +
+		"; GlobalStores []TopologyDescriptionGlobalStore 1+" +
+
+		"\nTopologyDescriptionSubtopology:" +
+		" SubtopologyId string 1+" +
+		"; Nodes []TopologyDescriptionNode 1+" +
+
+		"\nTopologyDescriptionNode:" +
+		" Name string 1+" +
+		"; NodeType int8 1+" +
+		"; SourceTopics []string 1+ entity=topicName" +
+		"; SinkTopic string 1+ null=1+ entity=topicName" +
+		"; Stores []string 1+" +
+		"; Successors []string 1+" +
+
+		"\nTopologyDescriptionGlobalStore:" +
+		" Source TopologyDescriptionNode 1+" +
+		"; Processor TopologyDescriptionNode 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*StreamsGroupHeartbeatRequest) SchemaFacts() string {
-	return `
-StreamsGroupHeartbeatRequest: GroupId string 0+ entity=groupId; MemberId string 0+; MemberEpoch int32 0+; EndpointInformationEpoch int32 0+; InstanceId string 0+ null=0+; RackId string 0+ null=0+; RebalanceTimeoutMs int32 0+; Topology Topology 0+ null=0+; ActiveTasks []TaskIds 0+ null=0+; StandbyTasks []TaskIds 0+ null=0+; WarmupTasks []TaskIds 0+ null=0+; ProcessId string 0+ null=0+; UserEndpoint Endpoint 0+ null=0+; ClientTags []KeyValue 0+ null=0+; TaskOffsets []TaskOffset 0+ null=0+; TaskEndOffsets []TaskOffset 0+ null=0+; ShutdownApplication bool 0+
-Topology: Epoch int32 0+; Subtopologies []Subtopology 0+
-Subtopology: SubtopologyId string 0+; SourceTopics []string 0+ entity=topicName; SourceTopicRegex []string 0+; StateChangelogTopics []TopicInfo 0+; RepartitionSinkTopics []string 0+ entity=topicName; RepartitionSourceTopics []TopicInfo 0+; CopartitionGroups []CopartitionGroup 0+
-CopartitionGroup: SourceTopics []int16 0+; SourceTopicRegex []int16 0+; RepartitionSourceTopics []int16 0+
-KeyValue: Key string 0+; Value string 0+
-TopicInfo: Name string 0+ entity=topicName; Partitions int32 0+; ReplicationFactor int16 0+; TopicConfigs []KeyValue 0+
-Endpoint: Host string 0+; Port uint16 0+
-TaskOffset: SubtopologyId string 0+; Partition int32 0+; Offset int64 0+
-TaskIds: SubtopologyId string 0+; Partitions []int32 0+`
-}
+	return "" +
+		"\nStreamsGroupHeartbeatRequest:" +
+		" GroupId string 0+ entity=groupId" +
+		"; MemberId string 0+" +
+		"; MemberEpoch int32 0+" +
+		"; EndpointInformationEpoch int32 0+" +
+		"; InstanceId string 0+ null=0+" +
+		"; RackId string 0+ null=0+" +
+		"; RebalanceTimeoutMs int32 0+" +
+		"; Topology Topology 0+ null=0+" +
+		"; ActiveTasks []TaskIds 0+ null=0+" +
+		"; StandbyTasks []TaskIds 0+ null=0+" +
+		"; WarmupTasks []TaskIds 0+ null=0+" +
+		"; ProcessId string 0+ null=0+" +
+		"; UserEndpoint Endpoint 0+ null=0+" +
+		"; ClientTags []KeyValue 0+ null=0+" +
+		"; TaskOffsets []TaskOffset 0+ null=0+" +
+		"; TaskEndOffsets []TaskOffset 0+ null=0+" +
+		"; ShutdownApplication bool 0+" +
 
-// NewResponse returns the response to this request: a
-// StreamsGroupHeartbeatResponse with all fields set to their defaults.
-func (*StreamsGroupHeartbeatRequest) NewResponse() *StreamsGroupHeartbeatResponse {
-	return NewStreamsGroupHeartbeatResponse()
+		"\nTopology:" +
+		" Epoch int32 0+" +
+		"; Subtopologies []Subtopology 0+" +
+
+		"\nSubtopology:" +
+		" SubtopologyId string 0+" +
+		"; SourceTopics []string 0+ entity=topicName" +
+		"; SourceTopicRegex []string 0+" +
+		"; StateChangelogTopics []TopicInfo 0+" +
+		"; RepartitionSinkTopics []string 0+ entity=topicName" +
+		"; RepartitionSourceTopics []TopicInfo 0+" +
+		"; CopartitionGroups []CopartitionGroup 0+" +
+
+		"\nCopartitionGroup:" +
+		" SourceTopics []int16 0+" +
+		"; SourceTopicRegex []int16 0+" +
+		"; RepartitionSourceTopics []int16 0+" +
+
+		"\nKeyValue:" +
+		" Key string 0+" +
+		"; Value string 0+" +
+
+		"\nTopicInfo:" +
+		" Name string 0+ entity=topicName" +
+		"; Partitions int32 0+" +
+		"; ReplicationFactor int16 0+" +
+		"; TopicConfigs []KeyValue 0+" +
+
+		"\nEndpoint:" +
+		" Host string 0+" +
+		"; Port uint16 0+" +
+
+		"\nTaskOffset:" +
+		" SubtopologyId string 0+" +
+		"; Partition int32 0+" +
+		"; Offset int64 0+" +
+
+		"\nTaskIds:" +
+		" SubtopologyId string 0+" +
+		"; Partitions []int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*StreamsGroupHeartbeatResponse) SchemaFacts() string {
-	return `
-StreamsGroupHeartbeatResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+; MemberId string 0+; MemberEpoch int32 0+; HeartbeatIntervalMs int32 0+; AcceptableRecoveryLagLegacy int32 0; TaskOffsetIntervalMs int32 0+; AcceptableRecoveryLag int64 1+ ignorable; Status []Status 0+ null=0+; ActiveTasks []TaskIds 0+ null=0+; StandbyTasks []TaskIds 0+ null=0+; WarmupTasks []TaskIds 0+ null=0+; TopologyDescriptionRequired bool 1+; EndpointInformationEpoch int32 0+; PartitionsByUserEndpoint []EndpointToPartitions 0+ null=0+
-EndpointToPartitions: UserEndpoint Endpoint 0+; ActivePartitions []TopicPartition 0+; StandbyPartitions []TopicPartition 0+
-Status: StatusCode int8 0+; StatusDetail string 0+
-TopicPartition: Topic string 0+ entity=topicName; Partitions []int32 0+
-TaskIds: SubtopologyId string 0+; Partitions []int32 0+
-Endpoint: Host string 0+; Port uint16 0+`
+	return "" +
+		"\nStreamsGroupHeartbeatResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+" +
+		"; MemberId string 0+" +
+		"; MemberEpoch int32 0+" +
+		"; HeartbeatIntervalMs int32 0+" +
+		"; AcceptableRecoveryLagLegacy int32 0" +
+		"; TaskOffsetIntervalMs int32 0+" +
+		"; AcceptableRecoveryLag int64 1+ ignorable" +
+		"; Status []Status 0+ null=0+" +
+		"; ActiveTasks []TaskIds 0+ null=0+" +
+		"; StandbyTasks []TaskIds 0+ null=0+" +
+		"; WarmupTasks []TaskIds 0+ null=0+" +
+		"; TopologyDescriptionRequired bool 1+" +
+		"; EndpointInformationEpoch int32 0+" +
+		"; PartitionsByUserEndpoint []EndpointToPartitions 0+ null=0+" +
+
+		"\nEndpointToPartitions:" +
+		" UserEndpoint Endpoint 0+" +
+		"; ActivePartitions []TopicPartition 0+" +
+		"; StandbyPartitions []TopicPartition 0+" +
+
+		"\nStatus:" +
+		" StatusCode int8 0+" +
+		"; StatusDetail string 0+" +
+
+		"\nTopicPartition:" +
+		" Topic string 0+ entity=topicName" +
+		"; Partitions []int32 0+" +
+
+		"\nTaskIds:" +
+		" SubtopologyId string 0+" +
+		"; Partitions []int32 0+" +
+
+		"\nEndpoint:" +
+		" Host string 0+" +
+		"; Port uint16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*StreamsGroupTopologyDescriptionUpdateRequest) SchemaFacts() string {
-	return `
-StreamsGroupTopologyDescriptionUpdateRequest: GroupId string 0+ entity=groupId; MemberId string 0+; TopologyEpoch int32 0+; TopologyDescription TopologyDescription 0+
-TopologyDescription: Subtopologies []TopologyDescriptionSubtopology 0+; GlobalStores []TopologyDescriptionGlobalStore 0+
-TopologyDescriptionSubtopology: SubtopologyId string 0+; Nodes []TopologyDescriptionNode 0+
-TopologyDescriptionNode: Name string 0+; NodeType int8 0+; SourceTopics []string 0+ entity=topicName; SinkTopic string 0+ null=0+ entity=topicName; Stores []string 0+; Successors []string 0+
-TopologyDescriptionGlobalStore: Source TopologyDescriptionNode 0+; Processor TopologyDescriptionNode 0+`
-}
+	return "" +
+		"\nStreamsGroupTopologyDescriptionUpdateRequest:" +
+		" GroupId string 0+ entity=groupId" +
+		"; MemberId string 0+" +
+		"; TopologyEpoch int32 0+" +
+		"; TopologyDescription TopologyDescription 0+" +
 
-// NewResponse returns the response to this request: a
-// StreamsGroupTopologyDescriptionUpdateResponse with all fields set to their
-// defaults.
-func (*StreamsGroupTopologyDescriptionUpdateRequest) NewResponse() *StreamsGroupTopologyDescriptionUpdateResponse {
-	return NewStreamsGroupTopologyDescriptionUpdateResponse()
+		"\nTopologyDescription:" +
+		" Subtopologies []TopologyDescriptionSubtopology 0+" +
+		"; GlobalStores []TopologyDescriptionGlobalStore 0+" +
+
+		"\nTopologyDescriptionSubtopology:" +
+		" SubtopologyId string 0+" +
+		"; Nodes []TopologyDescriptionNode 0+" +
+
+		"\nTopologyDescriptionNode:" +
+		" Name string 0+" +
+		"; NodeType int8 0+" +
+		"; SourceTopics []string 0+ entity=topicName" +
+		"; SinkTopic string 0+ null=0+ entity=topicName" +
+		"; Stores []string 0+" +
+		"; Successors []string 0+" +
+
+		"\nTopologyDescriptionGlobalStore:" +
+		" Source TopologyDescriptionNode 0+" +
+		"; Processor TopologyDescriptionNode 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*StreamsGroupTopologyDescriptionUpdateResponse) SchemaFacts() string {
-	return `
-StreamsGroupTopologyDescriptionUpdateResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+`
+	return "" +
+		"\nStreamsGroupTopologyDescriptionUpdateResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*SyncGroupRequest) SchemaFacts() string {
-	return `
-SyncGroupRequest: GroupId string 0+ entity=groupId; GenerationId int32 0+; MemberId string 0+; GroupInstanceId string 3+ null=3+; ProtocolType string 5+ null=5+ ignorable; ProtocolName string 5+ null=5+ ignorable; Assignments []SyncGroupRequestAssignment 0+
-SyncGroupRequestAssignment: MemberId string 0+; Assignment bytes 0+`
-}
+	return "" +
+		"\nSyncGroupRequest:" +
+		" GroupId string 0+ entity=groupId" +
+		"; GenerationId int32 0+" +
+		"; MemberId string 0+" +
+		"; GroupInstanceId string 3+ null=3+" +
+		"; ProtocolType string 5+ null=5+ ignorable" +
+		"; ProtocolName string 5+ null=5+ ignorable" +
+		"; Assignments []SyncGroupRequestAssignment 0+" +
 
-// NewResponse returns the response to this request: a SyncGroupResponse with
-// all fields set to their defaults.
-func (*SyncGroupRequest) NewResponse() *SyncGroupResponse { return NewSyncGroupResponse() }
+		"\nSyncGroupRequestAssignment:" +
+		" MemberId string 0+" +
+		"; Assignment bytes 0+"
+}
 
 // SchemaFacts describes the fields for package kreflect.
 func (*SyncGroupResponse) SchemaFacts() string {
-	return `
-SyncGroupResponse: ThrottleTimeMs int32 1+ ignorable; ErrorCode int16 0+; ProtocolType string 5+ null=5+ ignorable; ProtocolName string 5+ null=5+ ignorable; Assignment bytes 0+`
+	return "" +
+		"\nSyncGroupResponse:" +
+		" ThrottleTimeMs int32 1+ ignorable" +
+		"; ErrorCode int16 0+" +
+		"; ProtocolType string 5+ null=5+ ignorable" +
+		"; ProtocolName string 5+ null=5+ ignorable" +
+		"; Assignment bytes 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*TxnOffsetCommitRequest) SchemaFacts() string {
-	return `
-TxnOffsetCommitRequest: TransactionalId string 0+ entity=transactionalId; GroupId string 0+ entity=groupId; ProducerId int64 0+ entity=producerId; ProducerEpoch int16 0+; GenerationIdOrMemberEpoch int32 3+; MemberId string 3+; GroupInstanceId string 3+ null=3+; Topics []TxnOffsetCommitRequestTopic 0+
-TxnOffsetCommitRequestTopic: Name string 0-5 entity=topicName ignorable; TopicId uuid 6+ ignorable; Partitions []TxnOffsetCommitRequestPartition 0+
-TxnOffsetCommitRequestPartition: PartitionIndex int32 0+; CommittedOffset int64 0+; CommittedLeaderEpoch int32 2+ ignorable; CommittedMetadata string 0+ null=0+`
-}
+	return "" +
+		"\nTxnOffsetCommitRequest:" +
+		" TransactionalId string 0+ entity=transactionalId" +
+		"; GroupId string 0+ entity=groupId" +
+		"; ProducerId int64 0+ entity=producerId" +
+		"; ProducerEpoch int16 0+" +
+		"; GenerationIdOrMemberEpoch int32 3+" +
+		"; MemberId string 3+" +
+		"; GroupInstanceId string 3+ null=3+" +
+		"; Topics []TxnOffsetCommitRequestTopic 0+" +
 
-// NewResponse returns the response to this request: a TxnOffsetCommitResponse
-// with all fields set to their defaults.
-func (*TxnOffsetCommitRequest) NewResponse() *TxnOffsetCommitResponse {
-	return NewTxnOffsetCommitResponse()
+		"\nTxnOffsetCommitRequestTopic:" +
+		" Name string 0-5 entity=topicName ignorable" +
+		"; TopicId uuid 6+ ignorable" +
+		"; Partitions []TxnOffsetCommitRequestPartition 0+" +
+
+		"\nTxnOffsetCommitRequestPartition:" +
+		" PartitionIndex int32 0+" +
+		"; CommittedOffset int64 0+" +
+		"; CommittedLeaderEpoch int32 2+ ignorable" +
+		"; CommittedMetadata string 0+ null=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*TxnOffsetCommitResponse) SchemaFacts() string {
-	return `
-TxnOffsetCommitResponse: ThrottleTimeMs int32 0+; Topics []TxnOffsetCommitResponseTopic 0+
-TxnOffsetCommitResponseTopic: Name string 0-5 entity=topicName ignorable; TopicId uuid 6+ ignorable; Partitions []TxnOffsetCommitResponsePartition 0+
-TxnOffsetCommitResponsePartition: PartitionIndex int32 0+; ErrorCode int16 0+`
+	return "" +
+		"\nTxnOffsetCommitResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; Topics []TxnOffsetCommitResponseTopic 0+" +
+
+		"\nTxnOffsetCommitResponseTopic:" +
+		" Name string 0-5 entity=topicName ignorable" +
+		"; TopicId uuid 6+ ignorable" +
+		"; Partitions []TxnOffsetCommitResponsePartition 0+" +
+
+		"\nTxnOffsetCommitResponsePartition:" +
+		" PartitionIndex int32 0+" +
+		"; ErrorCode int16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*UnregisterBrokerRequest) SchemaFacts() string {
-	return `
-UnregisterBrokerRequest: BrokerId int32 0+ entity=brokerId`
-}
-
-// NewResponse returns the response to this request: an
-// UnregisterBrokerResponse with all fields set to their defaults.
-func (*UnregisterBrokerRequest) NewResponse() *UnregisterBrokerResponse {
-	return NewUnregisterBrokerResponse()
+	return "" +
+		"\nUnregisterBrokerRequest:" +
+		" BrokerId int32 0+ entity=brokerId"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*UnregisterBrokerResponse) SchemaFacts() string {
-	return `
-UnregisterBrokerResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+`
+	return "" +
+		"\nUnregisterBrokerResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*UnregisterControllerRequest) SchemaFacts() string {
-	return `
-UnregisterControllerRequest: ControllerId int32 0+`
-}
-
-// NewResponse returns the response to this request: an
-// UnregisterControllerResponse with all fields set to their defaults.
-func (*UnregisterControllerRequest) NewResponse() *UnregisterControllerResponse {
-	return NewUnregisterControllerResponse()
+	return "" +
+		"\nUnregisterControllerRequest:" +
+		" ControllerId int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*UnregisterControllerResponse) SchemaFacts() string {
-	return `
-UnregisterControllerResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+`
+	return "" +
+		"\nUnregisterControllerResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*UpdateFeaturesRequest) SchemaFacts() string {
-	return `
-UpdateFeaturesRequest: timeoutMs int32 0+; FeatureUpdates []FeatureUpdateKey 0+; ValidateOnly bool 1+
-FeatureUpdateKey: Feature string 0+ key; MaxVersionLevel int16 0+; AllowDowngrade bool 0; UpgradeType int8 1+`
-}
+	return "" +
+		"\nUpdateFeaturesRequest:" +
+		" timeoutMs int32 0+" +
+		"; FeatureUpdates []FeatureUpdateKey 0+" +
+		"; ValidateOnly bool 1+" +
 
-// NewResponse returns the response to this request: an UpdateFeaturesResponse
-// with all fields set to their defaults.
-func (*UpdateFeaturesRequest) NewResponse() *UpdateFeaturesResponse {
-	return NewUpdateFeaturesResponse()
-}
-
-// FindFeatureUpdate returns the first element of FeatureUpdates with the given
-// key, or nil if there is none.
-func (m *UpdateFeaturesRequest) FindFeatureUpdate(feature string) *UpdateFeaturesRequestFeatureUpdateKey {
-	for i := range m.FeatureUpdates {
-		if e := &m.FeatureUpdates[i]; e.Feature == feature {
-			return e
-		}
-	}
-	return nil
+		"\nFeatureUpdateKey:" +
+		" Feature string 0+ key" +
+		"; MaxVersionLevel int16 0+" +
+		"; AllowDowngrade bool 0" +
+		"; UpgradeType int8 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*UpdateFeaturesResponse) SchemaFacts() string {
-	return `
-UpdateFeaturesResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+; Results []UpdatableFeatureResult 0-1 ignorable
-UpdatableFeatureResult: Feature string 0-1 key; ErrorCode int16 0-1; ErrorMessage string 0-1 null=0-1`
-}
+	return "" +
+		"\nUpdateFeaturesResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+" +
+		"; Results []UpdatableFeatureResult 0-1 ignorable" +
 
-// FindResult returns the first element of Results with the given key, or nil
-// if there is none.
-func (m *UpdateFeaturesResponse) FindResult(feature string) *UpdateFeaturesResponseUpdatableFeatureResult {
-	for i := range m.Results {
-		if e := &m.Results[i]; e.Feature == feature {
-			return e
-		}
-	}
-	return nil
+		"\nUpdatableFeatureResult:" +
+		" Feature string 0-1 key" +
+		"; ErrorCode int16 0-1" +
+		"; ErrorMessage string 0-1 null=0-1"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*UpdateRaftVoterRequest) SchemaFacts() string {
-	return `
-UpdateRaftVoterRequest: ClusterId string 0+ null=0+; CurrentLeaderEpoch int32 0+; VoterId int32 0+; VoterDirectoryId uuid 0+; Listeners []Listener 0+; KRaftVersionFeature KRaftVersionFeature 0+
-Listener: Name string 0+ key; Host string 0+; Port uint16 0+
-KRaftVersionFeature: MinSupportedVersion int16 0+; MaxSupportedVersion int16 0+`
-}
+	return "" +
+		"\nUpdateRaftVoterRequest:" +
+		" ClusterId string 0+ null=0+" +
+		"; CurrentLeaderEpoch int32 0+" +
+		"; VoterId int32 0+" +
+		"; VoterDirectoryId uuid 0+" +
+		"; Listeners []Listener 0+" +
+		"; KRaftVersionFeature KRaftVersionFeature 0+" +
 
-// NewResponse returns the response to this request: an UpdateRaftVoterResponse
-// with all fields set to their defaults.
-func (*UpdateRaftVoterRequest) NewResponse() *UpdateRaftVoterResponse {
-	return NewUpdateRaftVoterResponse()
-}
+		"\nListener:" +
+		" Name string 0+ key" +
+		"; Host string 0+" +
+		"; Port uint16 0+" +
 
-// FindListener returns the first element of Listeners with the given key, or
-// nil if there is none.
-func (m *UpdateRaftVoterRequest) FindListener(name string) *UpdateRaftVoterRequestListener {
-	for i := range m.Listeners {
-		if e := &m.Listeners[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
+		"\nKRaftVersionFeature:" +
+		" MinSupportedVersion int16 0+" +
+		"; MaxSupportedVersion int16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*UpdateRaftVoterResponse) SchemaFacts() string {
-	return `
-UpdateRaftVoterResponse: ThrottleTimeMs int32 0+; ErrorCode int16 0+; CurrentLeader CurrentLeader 0+ tag0=0+
-CurrentLeader: LeaderId int32 0+ entity=brokerId; LeaderEpoch int32 0+; Host string 0+; Port int32 0+`
+	return "" +
+		"\nUpdateRaftVoterResponse:" +
+		" ThrottleTimeMs int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; CurrentLeader CurrentLeader 0+ tag0=0+" +
+
+		"\nCurrentLeader:" +
+		" LeaderId int32 0+ entity=brokerId" +
+		"; LeaderEpoch int32 0+" +
+		"; Host string 0+" +
+		"; Port int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*VoteRequest) SchemaFacts() string {
-	return `
-VoteRequest: ClusterId string 0+ null=0+; VoterId int32 1+ entity=brokerId ignorable; Topics []TopicData 0+
-TopicData: TopicName string 0+ entity=topicName; Partitions []PartitionData 0+
-PartitionData: PartitionIndex int32 0+; ReplicaEpoch int32 0+; ReplicaId int32 0+ entity=brokerId; ReplicaDirectoryId uuid 1+ ignorable; VoterDirectoryId uuid 1+ ignorable; LastOffsetEpoch int32 0+; LastOffset int64 0+; PreVote bool 2+`
-}
+	return "" +
+		"\nVoteRequest:" +
+		" ClusterId string 0+ null=0+" +
+		"; VoterId int32 1+ entity=brokerId ignorable" +
+		"; Topics []TopicData 0+" +
 
-// NewResponse returns the response to this request: a VoteResponse with all
-// fields set to their defaults.
-func (*VoteRequest) NewResponse() *VoteResponse { return NewVoteResponse() }
+		"\nTopicData:" +
+		" TopicName string 0+ entity=topicName" +
+		"; Partitions []PartitionData 0+" +
+
+		"\nPartitionData:" +
+		" PartitionIndex int32 0+" +
+		"; ReplicaEpoch int32 0+" +
+		"; ReplicaId int32 0+ entity=brokerId" +
+		"; ReplicaDirectoryId uuid 1+ ignorable" +
+		"; VoterDirectoryId uuid 1+ ignorable" +
+		"; LastOffsetEpoch int32 0+" +
+		"; LastOffset int64 0+" +
+		"; PreVote bool 2+"
+}
 
 // SchemaFacts describes the fields for package kreflect.
 func (*VoteResponse) SchemaFacts() string {
-	return `
-VoteResponse: ErrorCode int16 0+; Topics []TopicData 0+; NodeEndpoints []NodeEndpoint 1+ tag0=1+
-TopicData: TopicName string 0+ entity=topicName; Partitions []PartitionData 0+
-PartitionData: PartitionIndex int32 0+; ErrorCode int16 0+; LeaderId int32 0+ entity=brokerId; LeaderEpoch int32 0+; VoteGranted bool 0+
-NodeEndpoint: NodeId int32 1+ entity=brokerId key; Host string 1+; Port uint16 1+`
-}
+	return "" +
+		"\nVoteResponse:" +
+		" ErrorCode int16 0+" +
+		"; Topics []TopicData 0+" +
+		"; NodeEndpoints []NodeEndpoint 1+ tag0=1+" +
 
-// FindNodeEndpoint returns the first element of NodeEndpoints with the given
-// key, or nil if there is none.
-func (m *VoteResponse) FindNodeEndpoint(nodeId int32) *VoteResponseNodeEndpoint {
-	for i := range m.NodeEndpoints {
-		if e := &m.NodeEndpoints[i]; e.NodeId == nodeId {
-			return e
-		}
-	}
-	return nil
+		"\nTopicData:" +
+		" TopicName string 0+ entity=topicName" +
+		"; Partitions []PartitionData 0+" +
+
+		"\nPartitionData:" +
+		" PartitionIndex int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; LeaderId int32 0+ entity=brokerId" +
+		"; LeaderEpoch int32 0+" +
+		"; VoteGranted bool 0+" +
+
+		"\nNodeEndpoint:" +
+		" NodeId int32 1+ entity=brokerId key" +
+		"; Host string 1+" +
+		"; Port uint16 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*VotersRecord) SchemaFacts() string {
-	return `
-VotersRecord: Version int16 0+; Voters []Voter 0+
-Voter: VoterId int32 0+ entity=brokerId; VoterDirectoryId uuid 0+; Endpoints []Endpoint 0+; KRaftVersionFeature KRaftVersionFeature 0+
-Endpoint: Name string 0+ key; Host string 0+; Port uint16 0+
-KRaftVersionFeature: MinSupportedVersion int16 0+; MaxSupportedVersion int16 0+`
-}
+	return "" +
+		"\nVotersRecord:" +
+		" Version int16 0+" +
+		"; Voters []Voter 0+" +
 
-// FindEndpoint returns the first element of Endpoints with the given key, or
-// nil if there is none.
-func (m *VotersRecordVoter) FindEndpoint(name string) *VotersRecordEndpoint {
-	for i := range m.Endpoints {
-		if e := &m.Endpoints[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
+		"\nVoter:" +
+		" VoterId int32 0+ entity=brokerId" +
+		"; VoterDirectoryId uuid 0+" +
+		"; Endpoints []Endpoint 0+" +
+		"; KRaftVersionFeature KRaftVersionFeature 0+" +
+
+		"\nEndpoint:" +
+		" Name string 0+ key" +
+		"; Host string 0+" +
+		"; Port uint16 0+" +
+
+		"\nKRaftVersionFeature:" +
+		" MinSupportedVersion int16 0+" +
+		"; MaxSupportedVersion int16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*WriteShareGroupStateRequest) SchemaFacts() string {
-	return `
-WriteShareGroupStateRequest: GroupId string 0+; Topics []WriteStateData 0+
-WriteStateData: TopicId uuid 0+; Partitions []PartitionData 0+
-PartitionData: Partition int32 0+; StateEpoch int32 0+; LeaderEpoch int32 0+; StartOffset int64 0+; DeliveryCompleteCount int32 1+ ignorable; StateBatches []StateBatch 0+
-StateBatch: FirstOffset int64 0+; LastOffset int64 0+; DeliveryState int8 0+; DeliveryCount int16 0+`
-}
+	return "" +
+		"\nWriteShareGroupStateRequest:" +
+		" GroupId string 0+" +
+		"; Topics []WriteStateData 0+" +
 
-// NewResponse returns the response to this request: a
-// WriteShareGroupStateResponse with all fields set to their defaults.
-func (*WriteShareGroupStateRequest) NewResponse() *WriteShareGroupStateResponse {
-	return NewWriteShareGroupStateResponse()
+		"\nWriteStateData:" +
+		" TopicId uuid 0+" +
+		"; Partitions []PartitionData 0+" +
+
+		"\nPartitionData:" +
+		" Partition int32 0+" +
+		"; StateEpoch int32 0+" +
+		"; LeaderEpoch int32 0+" +
+		"; StartOffset int64 0+" +
+		"; DeliveryCompleteCount int32 1+ ignorable" +
+		"; StateBatches []StateBatch 0+" +
+
+		"\nStateBatch:" +
+		" FirstOffset int64 0+" +
+		"; LastOffset int64 0+" +
+		"; DeliveryState int8 0+" +
+		"; DeliveryCount int16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*WriteShareGroupStateResponse) SchemaFacts() string {
-	return `
-WriteShareGroupStateResponse: Results []WriteStateResult 0+
-WriteStateResult: TopicId uuid 0+; Partitions []PartitionResult 0+
-PartitionResult: Partition int32 0+; ErrorCode int16 0+; ErrorMessage string 0+ null=0+`
+	return "" +
+		"\nWriteShareGroupStateResponse:" +
+		" Results []WriteStateResult 0+" +
+
+		"\nWriteStateResult:" +
+		" TopicId uuid 0+" +
+		"; Partitions []PartitionResult 0+" +
+
+		"\nPartitionResult:" +
+		" Partition int32 0+" +
+		"; ErrorCode int16 0+" +
+		"; ErrorMessage string 0+ null=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*WriteTxnMarkersRequest) SchemaFacts() string {
-	return `
-WriteTxnMarkersRequest: Markers []WritableTxnMarker 1+
-WritableTxnMarker: ProducerId int64 1+ entity=producerId; ProducerEpoch int16 1+; TransactionResult bool 1+; Topics []WritableTxnMarkerTopic 1+; CoordinatorEpoch int32 1+; TransactionVersion int8 2+ ignorable
-WritableTxnMarkerTopic: Name string 1+ entity=topicName; PartitionIndexes []int32 1+`
-}
+	return "" +
+		"\nWriteTxnMarkersRequest:" +
+		" Markers []WritableTxnMarker 1+" +
 
-// NewResponse returns the response to this request: a WriteTxnMarkersResponse
-// with all fields set to their defaults.
-func (*WriteTxnMarkersRequest) NewResponse() *WriteTxnMarkersResponse {
-	return NewWriteTxnMarkersResponse()
+		"\nWritableTxnMarker:" +
+		" ProducerId int64 1+ entity=producerId" +
+		"; ProducerEpoch int16 1+" +
+		"; TransactionResult bool 1+" +
+		"; Topics []WritableTxnMarkerTopic 1+" +
+		"; CoordinatorEpoch int32 1+" +
+		"; TransactionVersion int8 2+ ignorable" +
+
+		"\nWritableTxnMarkerTopic:" +
+		" Name string 1+ entity=topicName" +
+		"; PartitionIndexes []int32 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*WriteTxnMarkersResponse) SchemaFacts() string {
-	return `
-WriteTxnMarkersResponse: Markers []WritableTxnMarkerResult 1+
-WritableTxnMarkerResult: ProducerId int64 1+ entity=producerId; Topics []WritableTxnMarkerTopicResult 1+
-WritableTxnMarkerTopicResult: Name string 1+ entity=topicName; Partitions []WritableTxnMarkerPartitionResult 1+
-WritableTxnMarkerPartitionResult: PartitionIndex int32 1+; ErrorCode int16 1+`
+	return "" +
+		"\nWriteTxnMarkersResponse:" +
+		" Markers []WritableTxnMarkerResult 1+" +
+
+		"\nWritableTxnMarkerResult:" +
+		" ProducerId int64 1+ entity=producerId" +
+		"; Topics []WritableTxnMarkerTopicResult 1+" +
+
+		"\nWritableTxnMarkerTopicResult:" +
+		" Name string 1+ entity=topicName" +
+		"; Partitions []WritableTxnMarkerPartitionResult 1+" +
+
+		"\nWritableTxnMarkerPartitionResult:" +
+		" PartitionIndex int32 1+" +
+		"; ErrorCode int16 1+"
 }

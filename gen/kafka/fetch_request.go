@@ -67,21 +67,21 @@ import (
 //	field                versions  wire type
 //	ClusterId            12+       string, nullable, tag 0
 //	ReplicaId            4-14      int32
-//	ReplicaState         15+       ReplicaState, tag 1
+//	ReplicaState         15+       FetchRequestReplicaState, tag 1
 //	MaxWaitMs            4+        int32
 //	MinBytes             4+        int32
 //	MaxBytes             4+        int32
 //	IsolationLevel       4+        int8
 //	SessionId            7+        int32
 //	SessionEpoch         7+        int32
-//	Topics               4+        []FetchTopic
-//	ForgottenTopicsData  7+        []ForgottenTopic
+//	Topics               4+        []FetchRequestTopic
+//	ForgottenTopicsData  7+        []FetchRequestForgottenTopic
 //	RackId               11+       string
 type FetchRequest struct {
 	// ID of the cluster that a KRaft replica belongs to, which must be the
 	// receiver's cluster (KIP-595); null when not given.
 	//
-	// Versions 12+ (omitted in others), can be null, default null.
+	// Versions 12+ (silently omitted in others), can be null, default null.
 	ClusterId kwire.NullString
 
 	// Node ID of the follower that is fetching; -1 for a consumer. Since
@@ -97,10 +97,14 @@ type FetchRequest struct {
 	ReplicaState *FetchRequestReplicaState
 
 	// Maximum time in milliseconds that the broker waits for MinBytes of data.
+	//
+	// With the default, 0, a polling loop spins. Set MaxWaitMs and MinBytes.
 	MaxWaitMs int32
 
 	// The broker responds as soon as it has this number of bytes; with 0 it
 	// responds at once.
+	//
+	// With the default, 0, a polling loop spins. Set MaxWaitMs and MinBytes.
 	MinBytes int32
 
 	// Maximum size in bytes of the whole response. The first batch is returned
@@ -119,14 +123,14 @@ type FetchRequest struct {
 	// ID of the fetch session that this request continues; 0 outside a session
 	// (KIP-227).
 	//
-	// Versions 7+ (omitted in others).
+	// Versions 7+ (silently omitted in others).
 	SessionId int32
 
 	// Number of this request within the session. 0 starts a new session, -1
 	// ends the given session and fetches all listed partitions without a
 	// session (KIP-227).
 	//
-	// Versions 7+ (omitted in others), default -1.
+	// Versions 7+ (silently omitted in others), default -1.
 	SessionEpoch int32
 
 	// Partitions to read, grouped by topic. Within a session only those to add
@@ -142,10 +146,10 @@ type FetchRequest struct {
 	// Rack of the consumer (client.rack), used to choose a replica close to it;
 	// empty when unset (KIP-392).
 	//
-	// Versions 11+ (omitted in others).
+	// Versions 11+ (silently omitted in others).
 	RackId string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // FetchRequestReplicaState is the type of FetchRequest.ReplicaState.
@@ -168,7 +172,7 @@ type FetchRequestReplicaState struct {
 	// Versions 15+, default -1.
 	ReplicaEpoch int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // FetchRequestTopic is an element of FetchRequest.Topics.
@@ -176,24 +180,26 @@ type FetchRequestReplicaState struct {
 //	field       versions  wire type
 //	Topic       4-12      string
 //	TopicId     13+       uuid
-//	Partitions  4+        []FetchPartition
+//	Partitions  4+        []FetchRequestPartition
 type FetchRequestTopic struct {
 	// Name of the topic that this entry describes; later versions send TopicId
 	// instead.
 	//
-	// Versions 4-12 (omitted in others).
+	// Versions 4-12 (silently omitted in others).
 	Topic string
 
 	// UUID of the topic, sent in place of its name; a topic that is deleted and
 	// created again gets a new one (KIP-516).
 	//
-	// Versions 13+ (omitted in others).
+	// Versions 13+ (silently omitted in others).
 	TopicId kwire.UUID
 
 	// Partitions of this topic to read and where to start in each.
+	//
+	// The default silently selects no partition. List each one that you need.
 	Partitions []FetchRequestPartition
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // FetchRequestPartition is an element of FetchRequestTopic.Partitions.
@@ -218,7 +224,7 @@ type FetchRequestPartition struct {
 	// Leader epoch that the client has for the partition, compared with the
 	// broker's (KIP-320); -1 skips the check.
 	//
-	// Versions 9+ (omitted in others), default -1.
+	// Versions 9+ (silently omitted in others), default -1.
 	CurrentLeaderEpoch int32
 
 	// Offset of the first record to return.
@@ -233,26 +239,29 @@ type FetchRequestPartition struct {
 
 	// First offset in the follower's own log (KIP-107); -1 from a consumer.
 	//
-	// Versions 5+ (omitted in others), default -1.
+	// Versions 5+ (silently omitted in others), default -1.
 	LogStartOffset int64
 
 	// Maximum size in bytes of this partition's share of the response; as with
 	// MaxBytes, one larger batch can exceed it (KIP-74).
+	//
+	// With the default, 0, the response has at most one batch, from the first
+	// partition with data. Set a limit such as 1 MiB.
 	PartitionMaxBytes int32
 
 	// UUID of the log directory in which the fetching KRaft replica keeps the
 	// partition; zero when not given (KIP-853).
 	//
-	// Versions 17+ (omitted in others).
+	// Versions 17+ (silently omitted in others).
 	ReplicaDirectoryId kwire.UUID
 
 	// High watermark that the fetching KRaft replica knows; -1 when it knows
 	// none, 9223372036854775807 when it does not report one (KIP-1166).
 	//
-	// Versions 18+ (omitted in others), default 9223372036854775807.
+	// Versions 18+ (silently omitted in others), default 9223372036854775807.
 	HighWatermark int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // FetchRequestForgottenTopic is an element of
@@ -266,13 +275,13 @@ type FetchRequestForgottenTopic struct {
 	// Name of the topic that this entry describes; later versions send TopicId
 	// instead.
 	//
-	// Versions 7-12 (omitted in others).
+	// Versions 7-12 (silently omitted in others).
 	Topic string
 
 	// UUID of the topic, sent in place of its name; a topic that is deleted and
 	// created again gets a new one (KIP-516).
 	//
-	// Versions 13+ (omitted in others).
+	// Versions 13+ (silently omitted in others).
 	TopicId kwire.UUID
 
 	// Numbers of the partitions that the session no longer includes.
@@ -280,7 +289,7 @@ type FetchRequestForgottenTopic struct {
 	// Versions 7+.
 	Partitions []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewFetchRequest returns a FetchRequest with all fields set to their
@@ -323,6 +332,10 @@ func (m *FetchRequest) GetReplicaState() (s FetchRequestReplicaState) {
 	return s
 }
 
+// NewResponse returns the response to this request: a FetchResponse with all
+// fields set to their defaults.
+func (*FetchRequest) NewResponse() *FetchResponse { return NewFetchResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *FetchRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 4 || version > 18 {
@@ -339,7 +352,7 @@ func (m *FetchRequest) EncodedSize(version int16) (int, error) { return codec.En
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *FetchRequest) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *FetchRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 4 || version > 18 {
 		return codec.Unsupported(&fetchRequestInfo, version, m == nil)
@@ -402,14 +415,16 @@ func NewFetchRequestForgottenTopic() *FetchRequestForgottenTopic {
 // SetDefaults sets all fields to their defaults.
 func (m *FetchRequestForgottenTopic) SetDefaults() { *m = FetchRequestForgottenTopic{} }
 
-// fetchRequestSlabs batches the allocations of nested slices.
+// fetchRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type fetchRequestSlabs struct {
 	fetchRequestPartitionList codec.Slab[FetchRequestPartition]
 	int32s                    codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 11 {
+	if version <= 11 { // not flexible
 		b = codec.Extend(b, 17)
 		p := b[len(b)-17:]
 		binary.BigEndian.PutUint32(p, uint32(m.ReplicaId))
@@ -417,15 +432,18 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 		binary.BigEndian.PutUint32(p[8:], uint32(m.MinBytes))
 		binary.BigEndian.PutUint32(p[12:], uint32(m.MaxBytes))
 		p[16] = byte(m.IsolationLevel)
+
 		if m.ReplicaState != nil && !m.ReplicaState.isDefault() {
 			return e.NotInVersion("ReplicaState")
 		}
+
 		if version >= 7 {
 			b = codec.Extend(b, 8)
 			p = b[len(b)-8:]
 			binary.BigEndian.PutUint32(p, uint32(m.SessionId))
 			binary.BigEndian.PutUint32(p[4:], uint32(m.SessionEpoch))
 		}
+
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		if e.Failed() {
 			return b
@@ -435,6 +453,7 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		if version >= 7 {
 			b = codec.AppendClassicLen(b, len(m.ForgottenTopicsData))
 			for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
@@ -451,6 +470,7 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 		} else if len(m.ForgottenTopicsData) != 0 {
 			return e.NotInVersion("ForgottenTopicsData")
 		}
+
 		if version >= 11 {
 			b = append(e.ClassicStringLen(b, len(m.RackId), "RackId"), m.RackId...)
 		}
@@ -459,6 +479,8 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	if version <= 14 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ReplicaId))
 		if m.ReplicaState != nil && !m.ReplicaState.isDefault() {
@@ -467,6 +489,7 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 	} else if m.ReplicaId != -1 {
 		return e.NotInVersionWithDefault("ReplicaId", "-1")
 	}
+
 	b = codec.Extend(b, 21)
 	p := b[len(b)-21:]
 	binary.BigEndian.PutUint32(p, uint32(m.MaxWaitMs))
@@ -475,6 +498,7 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 	p[12] = byte(m.IsolationLevel)
 	binary.BigEndian.PutUint32(p[13:], uint32(m.SessionId))
 	binary.BigEndian.PutUint32(p[17:], uint32(m.SessionEpoch))
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -484,6 +508,7 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.ForgottenTopicsData))
 	for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
 		elem := &list[j]
@@ -498,13 +523,17 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 			return e.InElement(b, "ForgottenTopicsData", j)
 		}
 	}
+
 	b = append(e.CompactStringLen(b, len(m.RackId), "RackId"), m.RackId...)
+
 	if m.ClusterId.Valid || m.ReplicaState != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *FetchRequest) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if m.ClusterId.Valid {
@@ -514,6 +543,7 @@ func (m *FetchRequest) encodeTags(e *codec.Encoder, b []byte, version int16) []b
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if m.ClusterId.Valid {
 		b, start = e.BeginTag(b, 0)
@@ -527,9 +557,12 @@ func (m *FetchRequest) encodeTags(e *codec.Encoder, b []byte, version int16) []b
 		}
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 2 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 2)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchRequestSlabs) int {
 	form := codec.FormOf(version >= 12)
 	if version <= 11 {
@@ -554,14 +587,15 @@ func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, 
 		m.SessionId = 0
 		m.SessionEpoch = -1
 	}
-	n, i := d.ArrayLen(b, i, form, 2, "Topics")
+
+	n, i := d.ArrayLen(b, i, form, 2, "Topics") // 2 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[FetchRequestTopic](n, &slabs.fetchRequestPartitionList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	if version <= 11 {
+	if version <= 11 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 				return d.InElement(i, "Topics", j)
@@ -574,15 +608,16 @@ func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, 
 			}
 		}
 	}
+
 	if version >= 7 {
-		n, i = d.ArrayLen(b, i, form, 2, "ForgottenTopicsData")
+		n, i = d.ArrayLen(b, i, form, 2, "ForgottenTopicsData") // 2 is a lower bound on an element's size
 		if n > cap(m.ForgottenTopicsData) || m.ForgottenTopicsData == nil {
 			m.ForgottenTopicsData = make([]FetchRequestForgottenTopic, n)
 		} else if n > len(m.ForgottenTopicsData) {
-			clear(m.ForgottenTopicsData[len(m.ForgottenTopicsData):n])
+			clear(m.ForgottenTopicsData[len(m.ForgottenTopicsData):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.ForgottenTopicsData = m.ForgottenTopicsData[:n]
-		if version <= 11 {
+		if version <= 11 { // not flexible
 			for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
 				elem := &list[j]
 				i = d.ClassicString(b, i, &elem.Topic, "Topic")
@@ -601,15 +636,17 @@ func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, 
 					elem.TopicId = kwire.UUID{}
 				} else {
 					elem.Topic = ""
+
 					if i < 0 || len(b)-i < 16 {
 						return d.InElement(d.ShortRun(b, i, "TopicId:16"), "ForgottenTopicsData", j)
 					}
 					elem.TopicId = kwire.UUID(b[i:])
 					i += 16
 				}
+
 				i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.ForgottenTopicsData)-j, "Partitions")
 				if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-					i++
+					i++ // skip the tag count, 0
 				} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 					return d.InElement(i, "ForgottenTopicsData", j)
 				}
@@ -618,11 +655,13 @@ func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, 
 	} else {
 		m.ForgottenTopicsData = nil
 	}
+
 	if version >= 11 {
 		i = d.String(b, i, form, &m.RackId, "RackId")
 	} else {
 		m.RackId = ""
 	}
+
 	if version <= 11 {
 		m.UnknownTags = kwire.Tags{}
 		return i
@@ -630,14 +669,16 @@ func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, 
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.ClusterId = kwire.NullString{}
 		m.ReplicaState = nil
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *FetchRequest) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchRequestSlabs) int {
 	var found [2]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -661,6 +702,7 @@ func (m *FetchRequest) decodeTags(d *codec.Decoder, b []byte, i int, version int
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.ClusterId = kwire.NullString{}
 	}
@@ -682,6 +724,7 @@ func (m *FetchRequestReplicaState) encode(e *codec.Encoder, b []byte, version in
 	p := b[len(b)-12:]
 	binary.BigEndian.PutUint32(p, uint32(m.ReplicaId))
 	binary.BigEndian.PutUint64(p[4:], uint64(m.ReplicaEpoch))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -691,8 +734,10 @@ func (m *FetchRequestReplicaState) decode(d *codec.Decoder, b []byte, i int, ver
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 12.
 func (m *FetchRequestTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Topic), "Topic"), m.Topic...)
+
 	b = codec.AppendClassicLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -715,18 +760,21 @@ func (m *FetchRequestTopic) encodeClassic(e *codec.Encoder, b []byte, version in
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *FetchRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchRequestSlabs, groups int) int {
+// decodeClassic is for versions before 12.
+func (m *FetchRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Topic, "Topic")
 	m.TopicId = kwire.UUID{}
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 16, "Partitions")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 16, "Partitions") // 16 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.fetchRequestPartitionList.Make(n, groups, (len(b)-i)/16)
+		m.Partitions = slabs.fetchRequestPartitionList.Make(n, remaining, (len(b)-i)/16)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -736,6 +784,7 @@ func (m *FetchRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, ver
 		}
 		elem.Partition = int32(binary.BigEndian.Uint32(b[i:]))
 		i += 4
+
 		if version >= 9 {
 			if len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "CurrentLeaderEpoch:4"), "Partitions", j)
@@ -745,12 +794,15 @@ func (m *FetchRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, ver
 		} else {
 			elem.CurrentLeaderEpoch = -1
 		}
+
 		if len(b)-i < 8 {
 			return d.InElement(d.ShortRun(b, i, "FetchOffset:8"), "Partitions", j)
 		}
 		elem.FetchOffset = int64(binary.BigEndian.Uint64(b[i:]))
 		i += 8
+
 		elem.LastFetchedEpoch = -1
+
 		if version >= 5 {
 			if len(b)-i < 8 {
 				return d.InElement(d.ShortRun(b, i, "LogStartOffset:8"), "Partitions", j)
@@ -760,25 +812,30 @@ func (m *FetchRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, ver
 		} else {
 			elem.LogStartOffset = -1
 		}
+
 		if len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "PartitionMaxBytes:4"), "Partitions", j)
 		}
 		elem.PartitionMaxBytes = int32(binary.BigEndian.Uint32(b[i:]))
 		i += 4
+
 		elem.ReplicaDirectoryId = kwire.UUID{}
 		elem.HighWatermark = 9223372036854775807
 		codec.DropTags(&elem.UnknownTags)
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 12 and later.
 func (m *FetchRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 12 {
 		b = append(e.CompactStringLen(b, len(m.Topic), "Topic"), m.Topic...)
 	} else {
 		b = append(b, m.TopicId[:]...)
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -793,33 +850,38 @@ func (m *FetchRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, version i
 		binary.BigEndian.PutUint32(p[16:], uint32(elem.LastFetchedEpoch))
 		binary.BigEndian.PutUint64(p[20:], uint64(elem.LogStartOffset))
 		binary.BigEndian.PutUint32(p[28:], uint32(elem.PartitionMaxBytes))
+
 		if elem.ReplicaDirectoryId != (kwire.UUID{}) || elem.HighWatermark != 9223372036854775807 || !elem.UnknownTags.IsEmpty() {
 			b = elem.encodeTags(e, b, version)
 			if e.Failed() {
 				return e.InElement(b, "Partitions", j)
 			}
 		} else {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *FetchRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchRequestSlabs, groups int) int {
+// decodeFlexible is for version 12 and later.
+func (m *FetchRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchRequestSlabs, remaining int) int {
 	if version <= 12 {
 		i = d.CompactString(b, i, &m.Topic, "Topic")
 		m.TopicId = kwire.UUID{}
 	} else {
 		m.Topic = ""
+
 		if i < 0 || len(b)-i < 16 {
 			return d.ShortRun(b, i, "TopicId:16")
 		}
 		m.TopicId = kwire.UUID(b[i:])
 		i += 16
 	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 33, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 33, "Partitions") // 33 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.fetchRequestPartitionList.Make(n, groups, (len(b)-i)/33)
+		m.Partitions = slabs.fetchRequestPartitionList.Make(n, remaining, (len(b)-i)/33)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -835,17 +897,20 @@ func (m *FetchRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, ve
 		elem.LogStartOffset = int64(binary.BigEndian.Uint64(p[20:]))
 		elem.PartitionMaxBytes = int32(binary.BigEndian.Uint32(p[28:]))
 		i += 32
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
 			elem.ReplicaDirectoryId = kwire.UUID{}
 			elem.HighWatermark = 9223372036854775807
-			i++
+			i++ // skip the tag count, 0
 		} else if i = elem.decodeTags(d, b, i, version); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *FetchRequestPartition) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if version >= 17 && m.ReplicaDirectoryId != (kwire.UUID{}) {
@@ -855,6 +920,7 @@ func (m *FetchRequestPartition) encodeTags(e *codec.Encoder, b []byte, version i
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if version >= 17 && m.ReplicaDirectoryId != (kwire.UUID{}) {
 		b, start = e.BeginTag(b, 0)
@@ -866,12 +932,15 @@ func (m *FetchRequestPartition) encodeTags(e *codec.Encoder, b []byte, version i
 		b = binary.BigEndian.AppendUint64(b, uint64(m.HighWatermark))
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 2 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 2)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *FetchRequestPartition) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
 	var found [2]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -896,6 +965,7 @@ func (m *FetchRequestPartition) decodeTags(d *codec.Decoder, b []byte, i int, ve
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.ReplicaDirectoryId = kwire.UUID{}
 	}

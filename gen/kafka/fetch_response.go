@@ -58,8 +58,8 @@ import (
 //	ThrottleTimeMs  4+        int32
 //	ErrorCode       7+        int16
 //	SessionId       7+        int32
-//	Responses       4+        []FetchableTopicResponse
-//	NodeEndpoints   16+       []NodeEndpoint, tag 0
+//	Responses       4+        []FetchResponseFetchableTopicResponse
+//	NodeEndpoints   16+       []FetchResponseNodeEndpoint, tag 0
 type FetchResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -68,7 +68,7 @@ type FetchResponse struct {
 	// Error code of the whole request, mostly about the fetch session; 0 means
 	// success.
 	//
-	// Versions 7+ (omitted in others).
+	// Versions 7+ (silently omitted in others).
 	ErrorCode kerror.Code
 
 	// ID of the fetch session to use in the next request; 0 when the broker
@@ -87,7 +87,7 @@ type FetchResponse struct {
 	// Versions 16+.
 	NodeEndpoints []FetchResponseNodeEndpoint
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // FetchResponseFetchableTopicResponse is an element of
@@ -96,24 +96,24 @@ type FetchResponse struct {
 //	field       versions  wire type
 //	Topic       4-12      string
 //	TopicId     13+       uuid
-//	Partitions  4+        []PartitionData
+//	Partitions  4+        []FetchResponsePartitionData
 type FetchResponseFetchableTopicResponse struct {
 	// Name of the topic that this entry describes; later versions send TopicId
 	// instead.
 	//
-	// Versions 4-12 (omitted in others).
+	// Versions 4-12 (silently omitted in others).
 	Topic string
 
 	// UUID of the topic, sent in place of its name; a topic that is deleted and
 	// created again gets a new one (KIP-516).
 	//
-	// Versions 13+ (omitted in others).
+	// Versions 13+ (silently omitted in others).
 	TopicId kwire.UUID
 
 	// Data from each partition of this topic.
 	Partitions []FetchResponsePartitionData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // FetchResponsePartitionData is an element of
@@ -129,10 +129,10 @@ type FetchResponseFetchableTopicResponse struct {
 //	HighWatermark         4+        int64
 //	LastStableOffset      4+        int64
 //	LogStartOffset        5+        int64
-//	DivergingEpoch        12+       EpochEndOffset, tag 0
-//	CurrentLeader         12+       LeaderIdAndEpoch, tag 1
-//	SnapshotId            12+       SnapshotId, tag 2
-//	AbortedTransactions   4+        []AbortedTransaction, nullable
+//	DivergingEpoch        12+       FetchResponseEpochEndOffset, tag 0
+//	CurrentLeader         12+       FetchResponseLeaderIdAndEpoch, tag 1
+//	SnapshotId            12+       FetchResponseSnapshotId, tag 2
+//	AbortedTransactions   4+        []FetchResponseAbortedTransaction, nullable
 //	PreferredReadReplica  11+       int32
 //	Records               4+        records, nullable
 type FetchResponsePartitionData struct {
@@ -155,7 +155,7 @@ type FetchResponsePartitionData struct {
 	// First offset that the partition's log still holds; -1 when it is unknown
 	// (KIP-107).
 	//
-	// Versions 5+ (omitted in others), default -1.
+	// Versions 5+ (silently omitted in others), default -1.
 	LogStartOffset int64
 
 	// Point after which the logs of the follower and the leader differ, so the
@@ -192,14 +192,14 @@ type FetchResponsePartitionData struct {
 	// Record batches read, the last of which may be truncated; the first may
 	// begin before FetchOffset. Empty when there are none.
 	//
-	// A server must set it even if there are no records or the partition has an
-	// error: use []byte{}. Nil is sent as null, which Kafka's brokers never
-	// send and clients such as sarama cannot decode.
+	// Nil is sent as null, which Kafka's brokers never send and clients such as
+	// sarama cannot decode. A server must set it even if there are no records
+	// or the partition has an error: use []byte{}.
 	//
 	// Can be null, default null.
 	Records []byte
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // FetchResponseEpochEndOffset is the type of
@@ -224,7 +224,7 @@ type FetchResponseEpochEndOffset struct {
 	// Versions 12+, default -1.
 	EndOffset int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // FetchResponseLeaderIdAndEpoch is the type of
@@ -249,7 +249,7 @@ type FetchResponseLeaderIdAndEpoch struct {
 	// Versions 12+, default -1.
 	LeaderEpoch int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // FetchResponseSnapshotId is the type of
@@ -274,7 +274,7 @@ type FetchResponseSnapshotId struct {
 	// Versions 12+, default -1.
 	Epoch int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // FetchResponseAbortedTransaction is an element of
@@ -291,7 +291,7 @@ type FetchResponseAbortedTransaction struct {
 	// the abort marker of the same producer.
 	FirstOffset int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // FetchResponseNodeEndpoint is an element of FetchResponse.NodeEndpoints.
@@ -323,7 +323,7 @@ type FetchResponseNodeEndpoint struct {
 	// Versions 16+, can be null, default null.
 	Rack kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewFetchResponse returns a FetchResponse with all fields set to their
@@ -345,6 +345,17 @@ func (*FetchResponse) Info() kwire.Info { return fetchResponseInfo }
 
 // SetDefaults sets all fields to their defaults.
 func (m *FetchResponse) SetDefaults() { *m = FetchResponse{} }
+
+// FindNodeEndpoint returns the first element of NodeEndpoints with the given
+// key, or nil if there is none. It uses linear search.
+func (m *FetchResponse) FindNodeEndpoint(nodeId int32) *FetchResponseNodeEndpoint {
+	for i := range m.NodeEndpoints {
+		if e := &m.NodeEndpoints[i]; e.NodeId == nodeId {
+			return e
+		}
+	}
+	return nil
+}
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *FetchResponse) Encode(dst []byte, version int16) ([]byte, error) {
@@ -376,7 +387,7 @@ func (m *FetchResponse) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte,
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *FetchResponse) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *FetchResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 4 || version > 18 {
 		return codec.Unsupported(&fetchResponseInfo, version, m == nil)
@@ -511,7 +522,8 @@ func NewFetchResponseNodeEndpoint() *FetchResponseNodeEndpoint { return new(Fetc
 // SetDefaults sets all fields to their defaults.
 func (m *FetchResponseNodeEndpoint) SetDefaults() { *m = FetchResponseNodeEndpoint{} }
 
-// fetchResponseSlabs batches the allocations of nested slices.
+// fetchResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type fetchResponseSlabs struct {
 	fetchResponseAbortedTransactionList codec.Slab[FetchResponseAbortedTransaction]
 	fetchResponseEpochEndOffsetList     codec.Slab[FetchResponseEpochEndOffset]
@@ -520,9 +532,11 @@ type fetchResponseSlabs struct {
 	fetchResponseSnapshotIdList         codec.Slab[FetchResponseSnapshotId]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *FetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 11 {
+	if version <= 11 { // not flexible
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 		if version >= 7 {
 			b = codec.Extend(b, 6)
 			p := b[len(b)-6:]
@@ -531,6 +545,7 @@ func (m *FetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte
 		} else if m.SessionId != 0 {
 			return e.NotInVersion("SessionId")
 		}
+
 		b = codec.AppendClassicLen(b, len(m.Responses))
 		if e.Failed() {
 			return b
@@ -540,6 +555,7 @@ func (m *FetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte
 				return e.InElement(b, "Responses", j)
 			}
 		}
+
 		if len(m.NodeEndpoints) != 0 {
 			return e.NotInVersion("NodeEndpoints")
 		}
@@ -548,34 +564,42 @@ func (m *FetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.Extend(b, 10)
 	p := b[len(b)-10:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
 	binary.BigEndian.PutUint32(p[6:], uint32(m.SessionId))
+
 	b = codec.AppendCompactLen(b, len(m.Responses))
 	for j := range m.Responses {
 		if b = m.Responses[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Responses", j)
 		}
 	}
+
 	if version <= 15 {
 		if len(m.NodeEndpoints) != 0 {
 			return e.NotInVersion("NodeEndpoints")
 		}
 	}
+
 	if len(m.NodeEndpoints) != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *FetchResponse) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if version >= 16 && len(m.NodeEndpoints) != 0 {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if version >= 16 && len(m.NodeEndpoints) != 0 {
 		b, start = e.BeginTag(b, 0)
@@ -590,9 +614,12 @@ func (m *FetchResponse) encodeTags(e *codec.Encoder, b []byte, version int16) []
 		}
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *FetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs) int {
 	form := codec.FormOf(version >= 12)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
@@ -603,15 +630,16 @@ func (m *FetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16,
 		m.ErrorCode = 0
 		m.SessionId = 0
 	}
-	n, i := d.ArrayLen(b, i, form, 2, "Responses")
+
+	n, i := d.ArrayLen(b, i, form, 2, "Responses") // 2 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = codec.MakeOuter[FetchResponseFetchableTopicResponse](n, &slabs.fetchResponsePartitionDataList)
 	} else if n > len(m.Responses) {
-		clear(m.Responses[len(m.Responses):n])
+		clear(m.Responses[len(m.Responses):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Responses = m.Responses[:n]
-	if version <= 11 {
+	if version <= 11 { // not flexible
 		for j := range m.Responses {
 			if i = m.Responses[j].decodeClassic(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
 				return d.InElement(i, "Responses", j)
@@ -624,24 +652,28 @@ func (m *FetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16,
 			}
 		}
 	}
+
 	if version <= 11 {
 		m.NodeEndpoints = nil
 	}
+
 	if version <= 11 {
 		m.UnknownTags = kwire.Tags{}
 		return i
 	}
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.NodeEndpoints = nil
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *FetchResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs) int {
 	var found [1]bool
 	var n int
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -652,7 +684,7 @@ func (m *FetchResponse) decodeTags(d *codec.Decoder, b []byte, i int, version in
 				continue
 			}
 			found[0], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 11, "NodeEndpoints")
+			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 11, "NodeEndpoints") // 11 is a lower bound on an element's size
 			if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
 				m.NodeEndpoints = make([]FetchResponseNodeEndpoint, n)
 			}
@@ -667,14 +699,17 @@ func (m *FetchResponse) decodeTags(d *codec.Decoder, b []byte, i int, version in
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.NodeEndpoints = nil
 	}
 	return t.End(d)
 }
 
+// encodeClassic is for versions before 12.
 func (m *FetchResponseFetchableTopicResponse) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Topic), "Topic"), m.Topic...)
+
 	b = codec.AppendClassicLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -684,38 +719,44 @@ func (m *FetchResponseFetchableTopicResponse) encodeClassic(e *codec.Encoder, b 
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *FetchResponseFetchableTopicResponse) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, groups int) int {
+// decodeClassic is for versions before 12.
+func (m *FetchResponseFetchableTopicResponse) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Topic, "Topic")
 	m.TopicId = kwire.UUID{}
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 30, "Partitions")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 30, "Partitions") // 30 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.fetchResponsePartitionDataList.Make(n, groups, (len(b)-i)/30)
+		m.Partitions = slabs.fetchResponsePartitionDataList.Make(n, remaining, (len(b)-i)/30)
 	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n])
+		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decodeClassic(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 12 and later.
 func (m *FetchResponseFetchableTopicResponse) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 12 {
 		b = append(e.CompactStringLen(b, len(m.Topic), "Topic"), m.Topic...)
 	} else {
 		b = append(b, m.TopicId[:]...)
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -725,37 +766,43 @@ func (m *FetchResponseFetchableTopicResponse) encodeFlexible(e *codec.Encoder, b
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *FetchResponseFetchableTopicResponse) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, groups int) int {
+// decodeFlexible is for version 12 and later.
+func (m *FetchResponseFetchableTopicResponse) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, remaining int) int {
 	if version <= 12 {
 		i = d.CompactString(b, i, &m.Topic, "Topic")
 		m.TopicId = kwire.UUID{}
 	} else {
 		m.Topic = ""
+
 		if i < 0 || len(b)-i < 16 {
 			return d.ShortRun(b, i, "TopicId:16")
 		}
 		m.TopicId = kwire.UUID(b[i:])
 		i += 16
 	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 37, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 37, "Partitions") // 37 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.fetchResponsePartitionDataList.Make(n, groups, (len(b)-i)/37)
+		m.Partitions = slabs.fetchResponsePartitionDataList.Make(n, remaining, (len(b)-i)/37)
 	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n])
+		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decodeFlexible(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 12.
 func (m *FetchResponsePartitionData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 22)
 	p := b[len(b)-22:]
@@ -763,6 +810,7 @@ func (m *FetchResponsePartitionData) encodeClassic(e *codec.Encoder, b []byte, v
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
 	binary.BigEndian.PutUint64(p[6:], uint64(m.HighWatermark))
 	binary.BigEndian.PutUint64(p[14:], uint64(m.LastStableOffset))
+
 	if version >= 5 {
 		b = binary.BigEndian.AppendUint64(b, uint64(m.LogStartOffset))
 	}
@@ -775,6 +823,7 @@ func (m *FetchResponsePartitionData) encodeClassic(e *codec.Encoder, b []byte, v
 	if m.SnapshotId != nil && !m.SnapshotId.isDefault() {
 		return e.NotInVersion("SnapshotId")
 	}
+
 	b = codec.AppendClassicLen(b, codec.NullableLen(m.AbortedTransactions))
 	if e.Failed() {
 		return b
@@ -785,10 +834,12 @@ func (m *FetchResponsePartitionData) encodeClassic(e *codec.Encoder, b []byte, v
 		p := b[len(b)-16:]
 		binary.BigEndian.PutUint64(p, uint64(elem.ProducerId))
 		binary.BigEndian.PutUint64(p[8:], uint64(elem.FirstOffset))
+
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "AbortedTransactions", j)
 		}
 	}
+
 	if version >= 11 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.PreferredReadReplica))
 	} else if m.PreferredReadReplica != -1 {
@@ -802,7 +853,8 @@ func (m *FetchResponsePartitionData) encodeClassic(e *codec.Encoder, b []byte, v
 	return b
 }
 
-func (m *FetchResponsePartitionData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, groups int) int {
+// decodeClassic is for versions before 12.
+func (m *FetchResponsePartitionData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, remaining int) int {
 	if len(b)-i < 22 {
 		return d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2 HighWatermark:8 LastStableOffset:8")
 	}
@@ -812,6 +864,7 @@ func (m *FetchResponsePartitionData) decodeClassic(d *codec.Decoder, b []byte, i
 	m.HighWatermark = int64(binary.BigEndian.Uint64(p[6:]))
 	m.LastStableOffset = int64(binary.BigEndian.Uint64(p[14:]))
 	i += 22
+
 	if version >= 5 {
 		if len(b)-i < 8 {
 			return d.ShortRun(b, i, "LogStartOffset:8")
@@ -821,15 +874,17 @@ func (m *FetchResponsePartitionData) decodeClassic(d *codec.Decoder, b []byte, i
 	} else {
 		m.LogStartOffset = -1
 	}
+
 	m.DivergingEpoch = nil
 	m.CurrentLeader = nil
 	m.SnapshotId = nil
-	n, i := d.ClassicArrayLen(b, i, codec.Classic|codec.Nullable, 16, "AbortedTransactions")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic|codec.Nullable, 16, "AbortedTransactions") // 16 is a lower bound on an element's size
 	if n < 0 {
 		m.AbortedTransactions = nil
 	} else {
 		if n > cap(m.AbortedTransactions) || m.AbortedTransactions == nil {
-			m.AbortedTransactions = slabs.fetchResponseAbortedTransactionList.Make(n, groups, (len(b)-i)/16)
+			m.AbortedTransactions = slabs.fetchResponseAbortedTransactionList.Make(n, remaining, (len(b)-i)/16)
 		}
 		m.AbortedTransactions = m.AbortedTransactions[:n]
 	}
@@ -842,8 +897,10 @@ func (m *FetchResponsePartitionData) decodeClassic(d *codec.Decoder, b []byte, i
 		elem.ProducerId = int64(binary.BigEndian.Uint64(p))
 		elem.FirstOffset = int64(binary.BigEndian.Uint64(p[8:]))
 		i += 16
+
 		codec.DropTags(&elem.UnknownTags)
 	}
+
 	if version >= 11 {
 		if i < 0 || len(b)-i < 4 {
 			return d.ShortRun(b, i, "PreferredReadReplica:4")
@@ -853,11 +910,13 @@ func (m *FetchResponsePartitionData) decodeClassic(d *codec.Decoder, b []byte, i
 	} else {
 		m.PreferredReadReplica = -1
 	}
+
 	i = d.ClassicBytes(b, i, codec.Classic|codec.Nullable, &m.Records, "Records")
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 12 and later.
 func (m *FetchResponsePartitionData) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 30)
 	p := b[len(b)-30:]
@@ -866,6 +925,7 @@ func (m *FetchResponsePartitionData) encodeFlexible(e *codec.Encoder, b []byte, 
 	binary.BigEndian.PutUint64(p[6:], uint64(m.HighWatermark))
 	binary.BigEndian.PutUint64(p[14:], uint64(m.LastStableOffset))
 	binary.BigEndian.PutUint64(p[22:], uint64(m.LogStartOffset))
+
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.AbortedTransactions))
 	for j, list := 0, m.AbortedTransactions; j < len(list); j++ {
 		elem := &list[j]
@@ -873,21 +933,26 @@ func (m *FetchResponsePartitionData) encodeFlexible(e *codec.Encoder, b []byte, 
 		p := b[len(b)-16:]
 		binary.BigEndian.PutUint64(p, uint64(elem.ProducerId))
 		binary.BigEndian.PutUint64(p[8:], uint64(elem.FirstOffset))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "AbortedTransactions", j)
 		}
 	}
+
 	b = binary.BigEndian.AppendUint32(b, uint32(m.PreferredReadReplica))
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.Records))
 	b = e.Content(b, m.Records)
+
 	if m.DivergingEpoch != nil || m.CurrentLeader != nil || m.SnapshotId != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *FetchResponsePartitionData) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if m.DivergingEpoch != nil && !m.DivergingEpoch.isDefault() {
@@ -900,6 +965,7 @@ func (m *FetchResponsePartitionData) encodeTags(e *codec.Encoder, b []byte, vers
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if m.DivergingEpoch != nil && !m.DivergingEpoch.isDefault() {
 		b, start = e.BeginTag(b, 0)
@@ -922,10 +988,12 @@ func (m *FetchResponsePartitionData) encodeTags(e *codec.Encoder, b []byte, vers
 		}
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 3 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 3)
 }
 
-func (m *FetchResponsePartitionData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, groups int) int {
+// decodeFlexible is for version 12 and later.
+func (m *FetchResponsePartitionData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, remaining int) int {
 	if len(b)-i < 30 {
 		return d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2 HighWatermark:8 LastStableOffset:8 LogStartOffset:8")
 	}
@@ -936,12 +1004,13 @@ func (m *FetchResponsePartitionData) decodeFlexible(d *codec.Decoder, b []byte, 
 	m.LastStableOffset = int64(binary.BigEndian.Uint64(p[14:]))
 	m.LogStartOffset = int64(binary.BigEndian.Uint64(p[22:]))
 	i += 30
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 17, "AbortedTransactions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 17, "AbortedTransactions") // 17 is a lower bound on an element's size
 	if n < 0 {
 		m.AbortedTransactions = nil
 	} else {
 		if n > cap(m.AbortedTransactions) || m.AbortedTransactions == nil {
-			m.AbortedTransactions = slabs.fetchResponseAbortedTransactionList.Make(n, groups, (len(b)-i)/17)
+			m.AbortedTransactions = slabs.fetchResponseAbortedTransactionList.Make(n, remaining, (len(b)-i)/17)
 		}
 		m.AbortedTransactions = m.AbortedTransactions[:n]
 	}
@@ -954,30 +1023,36 @@ func (m *FetchResponsePartitionData) decodeFlexible(d *codec.Decoder, b []byte, 
 		elem.ProducerId = int64(binary.BigEndian.Uint64(p))
 		elem.FirstOffset = int64(binary.BigEndian.Uint64(p[8:]))
 		i += 16
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "AbortedTransactions", j)
 		}
 	}
+
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "PreferredReadReplica:4")
 	}
 	m.PreferredReadReplica = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	i = d.CompactBytes(b, i, codec.Compact|codec.Nullable, &m.Records, "Records")
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.DivergingEpoch = nil
 		m.CurrentLeader = nil
 		m.SnapshotId = nil
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
-	return m.decodeTags(d, b, i, version, slabs, groups)
+	return m.decodeTags(d, b, i, version, slabs, remaining)
 }
 
-func (m *FetchResponsePartitionData) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, groups int) int {
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+func (m *FetchResponsePartitionData) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, remaining int) int {
 	var found [3]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -985,21 +1060,21 @@ func (m *FetchResponsePartitionData) decodeTags(d *codec.Decoder, b []byte, i in
 		case 0:
 			found[0], i = true, t.Start
 			if m.DivergingEpoch == nil {
-				m.DivergingEpoch = codec.New(&slabs.fetchResponseEpochEndOffsetList, groups, (len(b)-i)/13)
+				m.DivergingEpoch = codec.New(&slabs.fetchResponseEpochEndOffsetList, remaining, (len(b)-i)/13)
 			}
 			i = d.InField(m.DivergingEpoch.decode(d, t.Bytes, i, version), "DivergingEpoch")
 			t.Done(i, "DivergingEpoch")
 		case 1:
 			found[1], i = true, t.Start
 			if m.CurrentLeader == nil {
-				m.CurrentLeader = codec.New(&slabs.fetchResponseLeaderIdAndEpochList, groups, (len(b)-i)/9)
+				m.CurrentLeader = codec.New(&slabs.fetchResponseLeaderIdAndEpochList, remaining, (len(b)-i)/9)
 			}
 			i = d.InField(m.CurrentLeader.decode(d, t.Bytes, i, version), "CurrentLeader")
 			t.Done(i, "CurrentLeader")
 		case 2:
 			found[2], i = true, t.Start
 			if m.SnapshotId == nil {
-				m.SnapshotId = codec.New(&slabs.fetchResponseSnapshotIdList, groups, (len(b)-i)/13)
+				m.SnapshotId = codec.New(&slabs.fetchResponseSnapshotIdList, remaining, (len(b)-i)/13)
 			}
 			i = d.InField(m.SnapshotId.decode(d, t.Bytes, i, version), "SnapshotId")
 			t.Done(i, "SnapshotId")
@@ -1007,6 +1082,7 @@ func (m *FetchResponsePartitionData) decodeTags(d *codec.Decoder, b []byte, i in
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.DivergingEpoch = nil
 	}
@@ -1031,6 +1107,7 @@ func (m *FetchResponseEpochEndOffset) encode(e *codec.Encoder, b []byte, version
 	p := b[len(b)-12:]
 	binary.BigEndian.PutUint32(p, uint32(m.Epoch))
 	binary.BigEndian.PutUint64(p[4:], uint64(m.EndOffset))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -1042,6 +1119,7 @@ func (m *FetchResponseEpochEndOffset) decode(d *codec.Decoder, b []byte, i int, 
 	m.Epoch = int32(binary.BigEndian.Uint32(p))
 	m.EndOffset = int64(binary.BigEndian.Uint64(p[4:]))
 	i += 12
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -1057,6 +1135,7 @@ func (m *FetchResponseLeaderIdAndEpoch) encode(e *codec.Encoder, b []byte, versi
 	p := b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.LeaderId))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderEpoch))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -1068,6 +1147,7 @@ func (m *FetchResponseLeaderIdAndEpoch) decode(d *codec.Decoder, b []byte, i int
 	m.LeaderId = int32(binary.BigEndian.Uint32(p))
 	m.LeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
 	i += 8
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -1083,6 +1163,7 @@ func (m *FetchResponseSnapshotId) encode(e *codec.Encoder, b []byte, version int
 	p := b[len(b)-12:]
 	binary.BigEndian.PutUint64(p, uint64(m.EndOffset))
 	binary.BigEndian.PutUint32(p[8:], uint32(m.Epoch))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -1094,6 +1175,7 @@ func (m *FetchResponseSnapshotId) decode(d *codec.Decoder, b []byte, i int, vers
 	m.EndOffset = int64(binary.BigEndian.Uint64(p))
 	m.Epoch = int32(binary.BigEndian.Uint32(p[8:]))
 	i += 12
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -1111,12 +1193,15 @@ func (m *FetchResponseNodeEndpoint) decode(d *codec.Decoder, b []byte, i int, ve
 	}
 	m.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	i = d.CompactString(b, i, &m.Host, "Host")
+
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "Port:4")
 	}
 	m.Port = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	i = d.CompactNullString(b, i, &m.Rack, "Rack")
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -23,7 +23,7 @@ import (
 //	ClusterId  0+        string, nullable, tag 0
 //	ReplicaId  0+        int32
 //	MaxBytes   0+        int32
-//	Topics     0+        []TopicSnapshot
+//	Topics     0+        []FetchSnapshotRequestTopicSnapshot
 type FetchSnapshotRequest struct {
 	// ID of the cluster that the sender belongs to, which must be the
 	// receiver's cluster; null skips the check.
@@ -45,7 +45,7 @@ type FetchSnapshotRequest struct {
 	// __cluster_metadata, has any.
 	Topics []FetchSnapshotRequestTopicSnapshot
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // FetchSnapshotRequestTopicSnapshot is an element of
@@ -53,7 +53,7 @@ type FetchSnapshotRequest struct {
 //
 //	field       versions  wire type
 //	Name        0+        string
-//	Partitions  0+        []PartitionSnapshot
+//	Partitions  0+        []FetchSnapshotRequestPartitionSnapshot
 type FetchSnapshotRequestTopicSnapshot struct {
 	// Name of the topic that this entry describes.
 	Name string
@@ -62,7 +62,7 @@ type FetchSnapshotRequestTopicSnapshot struct {
 	// each.
 	Partitions []FetchSnapshotRequestPartitionSnapshot
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // FetchSnapshotRequestPartitionSnapshot is an element of
@@ -71,7 +71,7 @@ type FetchSnapshotRequestTopicSnapshot struct {
 //	field               versions  wire type
 //	Partition           0+        int32
 //	CurrentLeaderEpoch  0+        int32
-//	SnapshotId          0+        SnapshotId
+//	SnapshotId          0+        FetchSnapshotRequestSnapshotId
 //	Position            0+        int64
 //	ReplicaDirectoryId  1+        uuid, tag 0
 type FetchSnapshotRequestPartitionSnapshot struct {
@@ -91,10 +91,10 @@ type FetchSnapshotRequestPartitionSnapshot struct {
 	// UUID of the log directory in which the fetching replica keeps the
 	// partition; zero when not given (KIP-853).
 	//
-	// Versions 1+ (omitted in others).
+	// Versions 1+ (silently omitted in others).
 	ReplicaDirectoryId kwire.UUID
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // FetchSnapshotRequestSnapshotId is the type of
@@ -110,7 +110,7 @@ type FetchSnapshotRequestSnapshotId struct {
 	// Leader epoch of the last record covered by the snapshot.
 	Epoch int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewFetchSnapshotRequest returns a FetchSnapshotRequest with all fields set
@@ -143,6 +143,10 @@ func (m *FetchSnapshotRequest) SetDefaults() {
 	}
 }
 
+// NewResponse returns the response to this request: a FetchSnapshotResponse
+// with all fields set to their defaults.
+func (*FetchSnapshotRequest) NewResponse() *FetchSnapshotResponse { return NewFetchSnapshotResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *FetchSnapshotRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 1 {
@@ -163,7 +167,7 @@ func (m *FetchSnapshotRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *FetchSnapshotRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&fetchSnapshotRequestInfo, version, m == nil)
@@ -205,51 +209,62 @@ func NewFetchSnapshotRequestSnapshotId() *FetchSnapshotRequestSnapshotId {
 // SetDefaults sets all fields to their defaults.
 func (m *FetchSnapshotRequestSnapshotId) SetDefaults() { *m = FetchSnapshotRequestSnapshotId{} }
 
-// fetchSnapshotRequestSlabs batches the allocations of nested slices.
+// fetchSnapshotRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type fetchSnapshotRequestSlabs struct {
 	fetchSnapshotRequestPartitionSnapshotList codec.Slab[FetchSnapshotRequestPartitionSnapshot]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *FetchSnapshotRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 8)
 	p := b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.ReplicaId))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.MaxBytes))
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
 		if b = m.Topics[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	if m.ClusterId.Valid || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *FetchSnapshotRequest) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if m.ClusterId.Valid {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if m.ClusterId.Valid {
 		b, start = e.BeginTag(b, 0)
 		b = e.NullString(b, codec.Compact, m.ClusterId, "ClusterId")
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *FetchSnapshotRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchSnapshotRequestSlabs) int {
 	m.ReplicaId, i = d.Int32(b, i, "ReplicaId")
 	m.MaxBytes, i = d.Int32(b, i, "MaxBytes")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[FetchSnapshotRequestTopicSnapshot](n, &slabs.fetchSnapshotRequestPartitionSnapshotList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -257,16 +272,19 @@ func (m *FetchSnapshotRequest) decode(d *codec.Decoder, b []byte, i int, version
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.ClusterId = kwire.NullString{}
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *FetchSnapshotRequest) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchSnapshotRequestSlabs) int {
 	var found [1]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -279,6 +297,7 @@ func (m *FetchSnapshotRequest) decodeTags(d *codec.Decoder, b []byte, i int, ver
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.ClusterId = kwire.NullString{}
 	}
@@ -287,6 +306,7 @@ func (m *FetchSnapshotRequest) decodeTags(d *codec.Decoder, b []byte, i int, ver
 
 func (m *FetchSnapshotRequestTopicSnapshot) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -296,14 +316,16 @@ func (m *FetchSnapshotRequestTopicSnapshot) encode(e *codec.Encoder, b []byte, v
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *FetchSnapshotRequestTopicSnapshot) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchSnapshotRequestSlabs, groups int) int {
+func (m *FetchSnapshotRequestTopicSnapshot) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchSnapshotRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 30, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 30, "Partitions") // 30 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.fetchSnapshotRequestPartitionSnapshotList.Make(n, groups, (len(b)-i)/30)
+		m.Partitions = slabs.fetchSnapshotRequestPartitionSnapshotList.Make(n, remaining, (len(b)-i)/30)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j := range m.Partitions {
@@ -311,6 +333,7 @@ func (m *FetchSnapshotRequestTopicSnapshot) decode(d *codec.Decoder, b []byte, i
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -319,26 +342,32 @@ func (m *FetchSnapshotRequestPartitionSnapshot) encode(e *codec.Encoder, b []byt
 	p := b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.Partition))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.CurrentLeaderEpoch))
+
 	b = e.InField(m.SnapshotId.encode(e, b, version), "SnapshotId")
 	b = binary.BigEndian.AppendUint64(b, uint64(m.Position))
+
 	if m.ReplicaDirectoryId != (kwire.UUID{}) || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *FetchSnapshotRequestPartitionSnapshot) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if version >= 1 && m.ReplicaDirectoryId != (kwire.UUID{}) {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if version >= 1 && m.ReplicaDirectoryId != (kwire.UUID{}) {
 		b, start = e.BeginTag(b, 0)
 		b = append(b, m.ReplicaDirectoryId[:]...)
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
@@ -350,22 +379,27 @@ func (m *FetchSnapshotRequestPartitionSnapshot) decode(d *codec.Decoder, b []byt
 	m.Partition = int32(binary.BigEndian.Uint32(p))
 	m.CurrentLeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
 	i += 8
+
 	i = d.InField(m.SnapshotId.decode(d, b, i, version), "SnapshotId")
+
 	if i < 0 || len(b)-i < 8 {
 		return d.ShortRun(b, i, "Position:8")
 	}
 	m.Position = int64(binary.BigEndian.Uint64(b[i:]))
 	i += 8
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.ReplicaDirectoryId = kwire.UUID{}
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *FetchSnapshotRequestPartitionSnapshot) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
 	var found [1]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -382,6 +416,7 @@ func (m *FetchSnapshotRequestPartitionSnapshot) decodeTags(d *codec.Decoder, b [
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.ReplicaDirectoryId = kwire.UUID{}
 	}
@@ -393,6 +428,7 @@ func (m *FetchSnapshotRequestSnapshotId) encode(e *codec.Encoder, b []byte, vers
 	p := b[len(b)-12:]
 	binary.BigEndian.PutUint64(p, uint64(m.EndOffset))
 	binary.BigEndian.PutUint32(p[8:], uint32(m.Epoch))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -404,5 +440,6 @@ func (m *FetchSnapshotRequestSnapshotId) decode(d *codec.Decoder, b []byte, i in
 	m.EndOffset = int64(binary.BigEndian.Uint64(p))
 	m.Epoch = int32(binary.BigEndian.Uint32(p[8:]))
 	i += 12
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -20,8 +20,8 @@ import (
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
 //	ErrorCode       0+        int16
-//	Topics          0+        []TopicSnapshot
-//	NodeEndpoints   1+        []NodeEndpoint, tag 0
+//	Topics          0+        []FetchSnapshotResponseTopicSnapshot
+//	NodeEndpoints   1+        []FetchSnapshotResponseNodeEndpoint, tag 0
 type FetchSnapshotResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -40,7 +40,7 @@ type FetchSnapshotResponse struct {
 	// Versions 1+.
 	NodeEndpoints []FetchSnapshotResponseNodeEndpoint
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // FetchSnapshotResponseTopicSnapshot is an element of
@@ -48,7 +48,7 @@ type FetchSnapshotResponse struct {
 //
 //	field       versions  wire type
 //	Name        0+        string
-//	Partitions  0+        []PartitionSnapshot
+//	Partitions  0+        []FetchSnapshotResponsePartitionSnapshot
 type FetchSnapshotResponseTopicSnapshot struct {
 	// Name of the topic that this entry describes.
 	Name string
@@ -56,7 +56,7 @@ type FetchSnapshotResponseTopicSnapshot struct {
 	// Pieces of snapshots of each partition of this topic.
 	Partitions []FetchSnapshotResponsePartitionSnapshot
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // FetchSnapshotResponsePartitionSnapshot is an element of
@@ -65,8 +65,8 @@ type FetchSnapshotResponseTopicSnapshot struct {
 //	field             versions  wire type
 //	Index             0+        int32
 //	ErrorCode         0+        int16
-//	SnapshotId        0+        SnapshotId
-//	CurrentLeader     0+        LeaderIdAndEpoch, tag 0
+//	SnapshotId        0+        FetchSnapshotResponseSnapshotId
+//	CurrentLeader     0+        FetchSnapshotResponseLeaderIdAndEpoch, tag 0
 //	Size              0+        int64
 //	Position          0+        int64
 //	UnalignedRecords  0+        records
@@ -96,7 +96,7 @@ type FetchSnapshotResponsePartitionSnapshot struct {
 	// and end in the middle of a batch.
 	UnalignedRecords []byte
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // FetchSnapshotResponseSnapshotId is the type of
@@ -112,7 +112,7 @@ type FetchSnapshotResponseSnapshotId struct {
 	// Leader epoch of the last record covered by the snapshot.
 	Epoch int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // FetchSnapshotResponseLeaderIdAndEpoch is the type of
@@ -130,7 +130,7 @@ type FetchSnapshotResponseLeaderIdAndEpoch struct {
 	// raises it.
 	LeaderEpoch int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // FetchSnapshotResponseNodeEndpoint is an element of
@@ -156,7 +156,7 @@ type FetchSnapshotResponseNodeEndpoint struct {
 	// Versions 1+.
 	Port uint16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewFetchSnapshotResponse returns a FetchSnapshotResponse with all fields set
@@ -178,6 +178,17 @@ func (*FetchSnapshotResponse) Info() kwire.Info { return fetchSnapshotResponseIn
 
 // SetDefaults sets all fields to their defaults.
 func (m *FetchSnapshotResponse) SetDefaults() { *m = FetchSnapshotResponse{} }
+
+// FindNodeEndpoint returns the first element of NodeEndpoints with the given
+// key, or nil if there is none. It uses linear search.
+func (m *FetchSnapshotResponse) FindNodeEndpoint(nodeId int32) *FetchSnapshotResponseNodeEndpoint {
+	for i := range m.NodeEndpoints {
+		if e := &m.NodeEndpoints[i]; e.NodeId == nodeId {
+			return e
+		}
+	}
+	return nil
+}
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *FetchSnapshotResponse) Encode(dst []byte, version int16) ([]byte, error) {
@@ -211,7 +222,7 @@ func (m *FetchSnapshotResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *FetchSnapshotResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&fetchSnapshotResponseInfo, version, m == nil)
@@ -282,40 +293,48 @@ func NewFetchSnapshotResponseNodeEndpoint() *FetchSnapshotResponseNodeEndpoint {
 // SetDefaults sets all fields to their defaults.
 func (m *FetchSnapshotResponseNodeEndpoint) SetDefaults() { *m = FetchSnapshotResponseNodeEndpoint{} }
 
-// fetchSnapshotResponseSlabs batches the allocations of nested slices.
+// fetchSnapshotResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type fetchSnapshotResponseSlabs struct {
 	fetchSnapshotResponseLeaderIdAndEpochList  codec.Slab[FetchSnapshotResponseLeaderIdAndEpoch]
 	fetchSnapshotResponsePartitionSnapshotList codec.Slab[FetchSnapshotResponsePartitionSnapshot]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *FetchSnapshotResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
 		if b = m.Topics[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	if version == 0 {
 		if len(m.NodeEndpoints) != 0 {
 			return e.NotInVersion("NodeEndpoints")
 		}
 	}
+
 	if len(m.NodeEndpoints) != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *FetchSnapshotResponse) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if version >= 1 && len(m.NodeEndpoints) != 0 {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if version >= 1 && len(m.NodeEndpoints) != 0 {
 		b, start = e.BeginTag(b, 0)
@@ -330,17 +349,21 @@ func (m *FetchSnapshotResponse) encodeTags(e *codec.Encoder, b []byte, version i
 		}
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *FetchSnapshotResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchSnapshotResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[FetchSnapshotResponseTopicSnapshot](n, &slabs.fetchSnapshotResponsePartitionSnapshotList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -348,17 +371,20 @@ func (m *FetchSnapshotResponse) decode(d *codec.Decoder, b []byte, i int, versio
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.NodeEndpoints = nil
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *FetchSnapshotResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchSnapshotResponseSlabs) int {
 	var found [1]bool
 	var n int
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -369,7 +395,7 @@ func (m *FetchSnapshotResponse) decodeTags(d *codec.Decoder, b []byte, i int, ve
 				continue
 			}
 			found[0], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 8, "NodeEndpoints")
+			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 8, "NodeEndpoints") // 8 is a lower bound on an element's size
 			d.ExpectTopics(n)
 			if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
 				m.NodeEndpoints = make([]FetchSnapshotResponseNodeEndpoint, n)
@@ -385,6 +411,7 @@ func (m *FetchSnapshotResponse) decodeTags(d *codec.Decoder, b []byte, i int, ve
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.NodeEndpoints = nil
 	}
@@ -393,6 +420,7 @@ func (m *FetchSnapshotResponse) decodeTags(d *codec.Decoder, b []byte, i int, ve
 
 func (m *FetchSnapshotResponseTopicSnapshot) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -402,24 +430,27 @@ func (m *FetchSnapshotResponseTopicSnapshot) encode(e *codec.Encoder, b []byte, 
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *FetchSnapshotResponseTopicSnapshot) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchSnapshotResponseSlabs, groups int) int {
+func (m *FetchSnapshotResponseTopicSnapshot) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchSnapshotResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 37, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 37, "Partitions") // 37 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.fetchSnapshotResponsePartitionSnapshotList.Make(n, groups, (len(b)-i)/37)
+		m.Partitions = slabs.fetchSnapshotResponsePartitionSnapshotList.Make(n, remaining, (len(b)-i)/37)
 	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n])
+		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -428,25 +459,32 @@ func (m *FetchSnapshotResponsePartitionSnapshot) encode(e *codec.Encoder, b []by
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.Index))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = e.InField(m.SnapshotId.encode(e, b, version), "SnapshotId")
+
 	b = codec.Extend(b, 16)
 	p = b[len(b)-16:]
 	binary.BigEndian.PutUint64(p, uint64(m.Size))
 	binary.BigEndian.PutUint64(p[8:], uint64(m.Position))
+
 	b = codec.AppendCompactLen(b, len(m.UnalignedRecords))
 	b = e.Content(b, m.UnalignedRecords)
+
 	if m.CurrentLeader != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *FetchSnapshotResponsePartitionSnapshot) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if m.CurrentLeader != nil && !m.CurrentLeader.isDefault() {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if m.CurrentLeader != nil && !m.CurrentLeader.isDefault() {
 		b, start = e.BeginTag(b, 0)
@@ -455,10 +493,11 @@ func (m *FetchSnapshotResponsePartitionSnapshot) encodeTags(e *codec.Encoder, b 
 		}
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
-func (m *FetchSnapshotResponsePartitionSnapshot) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchSnapshotResponseSlabs, groups int) int {
+func (m *FetchSnapshotResponsePartitionSnapshot) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchSnapshotResponseSlabs, remaining int) int {
 	if len(b)-i < 6 {
 		return d.ShortRun(b, i, "Index:4 ErrorCode:2")
 	}
@@ -466,7 +505,9 @@ func (m *FetchSnapshotResponsePartitionSnapshot) decode(d *codec.Decoder, b []by
 	m.Index = int32(binary.BigEndian.Uint32(p))
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 	i += 6
+
 	i = d.InField(m.SnapshotId.decode(d, b, i, version), "SnapshotId")
+
 	if i < 0 || len(b)-i < 16 {
 		return d.ShortRun(b, i, "Size:8 Position:8")
 	}
@@ -474,17 +515,21 @@ func (m *FetchSnapshotResponsePartitionSnapshot) decode(d *codec.Decoder, b []by
 	m.Size = int64(binary.BigEndian.Uint64(p))
 	m.Position = int64(binary.BigEndian.Uint64(p[8:]))
 	i += 16
+
 	i = d.CompactBytes(b, i, codec.Compact, &m.UnalignedRecords, "UnalignedRecords")
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.CurrentLeader = nil
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
-	return m.decodeTags(d, b, i, version, slabs, groups)
+	return m.decodeTags(d, b, i, version, slabs, remaining)
 }
 
-func (m *FetchSnapshotResponsePartitionSnapshot) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchSnapshotResponseSlabs, groups int) int {
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+func (m *FetchSnapshotResponsePartitionSnapshot) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchSnapshotResponseSlabs, remaining int) int {
 	var found [1]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -492,7 +537,7 @@ func (m *FetchSnapshotResponsePartitionSnapshot) decodeTags(d *codec.Decoder, b 
 		case 0:
 			found[0], i = true, t.Start
 			if m.CurrentLeader == nil {
-				m.CurrentLeader = codec.New(&slabs.fetchSnapshotResponseLeaderIdAndEpochList, groups, (len(b)-i)/9)
+				m.CurrentLeader = codec.New(&slabs.fetchSnapshotResponseLeaderIdAndEpochList, remaining, (len(b)-i)/9)
 			}
 			i = d.InField(m.CurrentLeader.decode(d, t.Bytes, i, version), "CurrentLeader")
 			t.Done(i, "CurrentLeader")
@@ -500,6 +545,7 @@ func (m *FetchSnapshotResponsePartitionSnapshot) decodeTags(d *codec.Decoder, b 
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.CurrentLeader = nil
 	}
@@ -511,6 +557,7 @@ func (m *FetchSnapshotResponseSnapshotId) encode(e *codec.Encoder, b []byte, ver
 	p := b[len(b)-12:]
 	binary.BigEndian.PutUint64(p, uint64(m.EndOffset))
 	binary.BigEndian.PutUint32(p[8:], uint32(m.Epoch))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -522,6 +569,7 @@ func (m *FetchSnapshotResponseSnapshotId) decode(d *codec.Decoder, b []byte, i i
 	m.EndOffset = int64(binary.BigEndian.Uint64(p))
 	m.Epoch = int32(binary.BigEndian.Uint32(p[8:]))
 	i += 12
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -537,6 +585,7 @@ func (m *FetchSnapshotResponseLeaderIdAndEpoch) encode(e *codec.Encoder, b []byt
 	p := b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.LeaderId))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderEpoch))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -548,6 +597,7 @@ func (m *FetchSnapshotResponseLeaderIdAndEpoch) decode(d *codec.Decoder, b []byt
 	m.LeaderId = int32(binary.BigEndian.Uint32(p))
 	m.LeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
 	i += 8
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -564,11 +614,14 @@ func (m *FetchSnapshotResponseNodeEndpoint) decode(d *codec.Decoder, b []byte, i
 	}
 	m.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	i = d.CompactString(b, i, &m.Host, "Host")
+
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "Port:2")
 	}
 	m.Port = binary.BigEndian.Uint16(b[i:])
 	i += 2
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

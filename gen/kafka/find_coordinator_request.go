@@ -50,7 +50,7 @@ type FindCoordinatorRequest struct {
 	// Versions 4+.
 	CoordinatorKeys []string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewFindCoordinatorRequest returns a FindCoordinatorRequest with all fields
@@ -74,6 +74,12 @@ func (*FindCoordinatorRequest) Info() kwire.Info { return findCoordinatorRequest
 // SetDefaults sets all fields to their defaults.
 func (m *FindCoordinatorRequest) SetDefaults() { *m = FindCoordinatorRequest{} }
 
+// NewResponse returns the response to this request: a FindCoordinatorResponse
+// with all fields set to their defaults.
+func (*FindCoordinatorRequest) NewResponse() *FindCoordinatorResponse {
+	return NewFindCoordinatorResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *FindCoordinatorRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 6 {
@@ -94,7 +100,7 @@ func (m *FindCoordinatorRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *FindCoordinatorRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&findCoordinatorRequestInfo, version, m == nil)
@@ -106,8 +112,9 @@ func (m *FindCoordinatorRequest) DecodeWith(src []byte, version int16, flags kwi
 	return d.End(src, i, &findCoordinatorRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *FindCoordinatorRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 2 {
+	if version <= 2 { // not flexible
 		b = append(e.ClassicStringLen(b, len(m.Key), "Key"), m.Key...)
 		if version >= 1 {
 			b = append(b, byte(m.KeyType))
@@ -122,6 +129,8 @@ func (m *FindCoordinatorRequest) encode(e *codec.Encoder, b []byte, version int1
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	if version <= 3 {
 		b = append(e.CompactStringLen(b, len(m.Key), "Key"), m.Key...)
 	} else if m.Key != "" {
@@ -136,6 +145,8 @@ func (m *FindCoordinatorRequest) encode(e *codec.Encoder, b []byte, version int1
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *FindCoordinatorRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 3)
 	if version <= 3 {

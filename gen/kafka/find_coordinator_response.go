@@ -38,12 +38,12 @@ import (
 //	NodeId          0-3       int32
 //	Host            0-3       string
 //	Port            0-3       int32
-//	Coordinators    4+        []Coordinator
+//	Coordinators    4+        []FindCoordinatorResponseCoordinator
 type FindCoordinatorResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
 	//
-	// Versions 1+ (omitted in others).
+	// Versions 1+ (silently omitted in others).
 	ThrottleTimeMs int32
 
 	// Error code of the lookup, such as COORDINATOR_NOT_AVAILABLE; 0 means
@@ -55,7 +55,7 @@ type FindCoordinatorResponse struct {
 	// Explanation of the error in plain words, for logs and people; null or
 	// empty when there is none.
 	//
-	// Versions 1-3 (omitted in others), can be null, default "".
+	// Versions 1-3 (silently omitted in others), can be null, default "".
 	ErrorMessage kwire.NullString
 
 	// Node ID of the broker that coordinates this key; -1 with an error.
@@ -79,7 +79,7 @@ type FindCoordinatorResponse struct {
 	// Versions 4+.
 	Coordinators []FindCoordinatorResponseCoordinator
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // FindCoordinatorResponseCoordinator is an element of
@@ -126,10 +126,10 @@ type FindCoordinatorResponseCoordinator struct {
 	// Explanation of the error in plain words, for logs and people; null or
 	// empty when there is none.
 	//
-	// Versions 4+ (omitted in others), can be null, default "".
+	// Versions 4+ (silently omitted in others), can be null, default "".
 	ErrorMessage kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewFindCoordinatorResponse returns a FindCoordinatorResponse with all fields
@@ -180,7 +180,7 @@ func (m *FindCoordinatorResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *FindCoordinatorResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&findCoordinatorResponseInfo, version, m == nil)
@@ -207,8 +207,9 @@ func (m *FindCoordinatorResponseCoordinator) SetDefaults() {
 	}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *FindCoordinatorResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 2 {
+	if version <= 2 { // not flexible
 		if version >= 1 {
 			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 		}
@@ -227,7 +228,10 @@ func (m *FindCoordinatorResponse) encode(e *codec.Encoder, b []byte, version int
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	if version <= 3 {
 		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
@@ -250,6 +254,7 @@ func (m *FindCoordinatorResponse) encode(e *codec.Encoder, b []byte, version int
 		if m.Port != 0 {
 			return e.NotInVersion("Port")
 		}
+
 		b = codec.AppendCompactLen(b, len(m.Coordinators))
 		if e.Failed() {
 			return b
@@ -259,10 +264,12 @@ func (m *FindCoordinatorResponse) encode(e *codec.Encoder, b []byte, version int
 			b = append(e.CompactStringLen(b, len(elem.Key), "Key"), elem.Key...)
 			b = binary.BigEndian.AppendUint32(b, uint32(elem.NodeId))
 			b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
+
 			b = codec.Extend(b, 6)
 			p := b[len(b)-6:]
 			binary.BigEndian.PutUint32(p, uint32(elem.Port))
 			binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+
 			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 			b = e.UnknownTags(b, elem.UnknownTags)
 			if e.Failed() {
@@ -270,9 +277,12 @@ func (m *FindCoordinatorResponse) encode(e *codec.Encoder, b []byte, version int
 			}
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *FindCoordinatorResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 3)
 	var n int
@@ -291,6 +301,7 @@ func (m *FindCoordinatorResponse) decode(d *codec.Decoder, b []byte, i int, vers
 	} else {
 		m.ErrorMessage = kwire.StringOf("")
 	}
+
 	if version <= 3 {
 		m.NodeId, i = d.Int32(b, i, "NodeId")
 		i = d.String(b, i, form, &m.Host, "Host")
@@ -300,7 +311,8 @@ func (m *FindCoordinatorResponse) decode(d *codec.Decoder, b []byte, i int, vers
 		m.NodeId = 0
 		m.Host = ""
 		m.Port = 0
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "Coordinators")
+
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "Coordinators") // 14 is a lower bound on an element's size
 		if n > cap(m.Coordinators) || m.Coordinators == nil {
 			m.Coordinators = make([]FindCoordinatorResponseCoordinator, n)
 		}
@@ -308,12 +320,15 @@ func (m *FindCoordinatorResponse) decode(d *codec.Decoder, b []byte, i int, vers
 		for j, list := 0, m.Coordinators; j < len(list); j++ {
 			elem := &list[j]
 			i = d.CompactString(b, i, &elem.Key, "Key")
+
 			if i < 0 || len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "NodeId:4"), "Coordinators", j)
 			}
 			elem.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
 			i += 4
+
 			i = d.CompactString(b, i, &elem.Host, "Host")
+
 			if i < 0 || len(b)-i < 6 {
 				return d.InElement(d.ShortRun(b, i, "Port:4 ErrorCode:2"), "Coordinators", j)
 			}
@@ -321,13 +336,15 @@ func (m *FindCoordinatorResponse) decode(d *codec.Decoder, b []byte, i int, vers
 			elem.Port = int32(binary.BigEndian.Uint32(p))
 			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 			i += 6
+
 			i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Coordinators", j)
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

@@ -20,7 +20,7 @@ type GetTelemetrySubscriptionsRequest struct {
 	// assigned.
 	ClientInstanceId kwire.UUID
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewGetTelemetrySubscriptionsRequest returns a
@@ -48,6 +48,12 @@ func (*GetTelemetrySubscriptionsRequest) Info() kwire.Info {
 // SetDefaults sets all fields to their defaults.
 func (m *GetTelemetrySubscriptionsRequest) SetDefaults() { *m = GetTelemetrySubscriptionsRequest{} }
 
+// NewResponse returns the response to this request: a
+// GetTelemetrySubscriptionsResponse with all fields set to their defaults.
+func (*GetTelemetrySubscriptionsRequest) NewResponse() *GetTelemetrySubscriptionsResponse {
+	return NewGetTelemetrySubscriptionsResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *GetTelemetrySubscriptionsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -68,7 +74,7 @@ func (m *GetTelemetrySubscriptionsRequest) Decode(src []byte, version int16) err
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *GetTelemetrySubscriptionsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&getTelemetrySubscriptionsRequestInfo, version, m == nil)
@@ -79,11 +85,14 @@ func (m *GetTelemetrySubscriptionsRequest) DecodeWith(src []byte, version int16,
 	return d.End(src, i, &getTelemetrySubscriptionsRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *GetTelemetrySubscriptionsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.ClientInstanceId[:]...)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *GetTelemetrySubscriptionsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ClientInstanceId, i = d.UUID(b, i, "ClientInstanceId")
 	return d.UnknownTags(b, i, &m.UnknownTags)

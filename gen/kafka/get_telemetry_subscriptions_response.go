@@ -62,7 +62,7 @@ type GetTelemetrySubscriptionsResponse struct {
 	// metrics, and a single entry * means all.
 	RequestedMetrics []string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewGetTelemetrySubscriptionsResponse returns a
@@ -109,7 +109,7 @@ func (m *GetTelemetrySubscriptionsResponse) Decode(src []byte, version int16) er
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *GetTelemetrySubscriptionsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&getTelemetrySubscriptionsResponseInfo, version, m == nil)
@@ -121,6 +121,7 @@ func (m *GetTelemetrySubscriptionsResponse) DecodeWith(src []byte, version int16
 	return d.End(src, i, &getTelemetrySubscriptionsResponseInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *GetTelemetrySubscriptionsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 26)
 	p := b[len(b)-26:]
@@ -128,16 +129,21 @@ func (m *GetTelemetrySubscriptionsResponse) encode(e *codec.Encoder, b []byte, v
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
 	copy(p[6:], m.ClientInstanceId[:])
 	binary.BigEndian.PutUint32(p[22:], uint32(m.SubscriptionId))
+
 	b = codec.AppendInts(b, codec.Compact, m.AcceptedCompressionTypes)
+
 	b = codec.Extend(b, 9)
 	p = b[len(b)-9:]
 	binary.BigEndian.PutUint32(p, uint32(m.PushIntervalMs))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.TelemetryMaxBytes))
 	p[8] = codec.BoolByte(m.DeltaTemporality)
+
 	b = e.Strings(b, codec.Compact, m.RequestedMetrics, "RequestedMetrics")
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *GetTelemetrySubscriptionsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")

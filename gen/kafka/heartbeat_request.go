@@ -43,7 +43,7 @@ type HeartbeatRequest struct {
 	// Versions 3+, can be null, default null.
 	GroupInstanceId kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewHeartbeatRequest returns a HeartbeatRequest with all fields set to their
@@ -67,6 +67,10 @@ func (*HeartbeatRequest) Info() kwire.Info { return heartbeatRequestInfo }
 // SetDefaults sets all fields to their defaults.
 func (m *HeartbeatRequest) SetDefaults() { *m = HeartbeatRequest{} }
 
+// NewResponse returns the response to this request: a HeartbeatResponse with
+// all fields set to their defaults.
+func (*HeartbeatRequest) NewResponse() *HeartbeatResponse { return NewHeartbeatResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *HeartbeatRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 4 {
@@ -87,7 +91,7 @@ func (m *HeartbeatRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *HeartbeatRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&heartbeatRequestInfo, version, m == nil)
@@ -99,8 +103,9 @@ func (m *HeartbeatRequest) DecodeWith(src []byte, version int16, flags kwire.Dec
 	return d.End(src, i, &heartbeatRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *HeartbeatRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 3 {
+	if version <= 3 { // not flexible
 		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 		b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationId))
 		b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
@@ -114,6 +119,8 @@ func (m *HeartbeatRequest) encode(e *codec.Encoder, b []byte, version int16) []b
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationId))
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
@@ -121,6 +128,8 @@ func (m *HeartbeatRequest) encode(e *codec.Encoder, b []byte, version int16) []b
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *HeartbeatRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 4)
 	i = d.String(b, i, form, &m.GroupId, "GroupId")

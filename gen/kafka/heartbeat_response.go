@@ -33,14 +33,14 @@ type HeartbeatResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
 	//
-	// Versions 1+ (omitted in others).
+	// Versions 1+ (silently omitted in others).
 	ThrottleTimeMs int32
 
 	// Error code of the heartbeat, REBALANCE_IN_PROGRESS when the member has to
 	// join again; 0 means success.
 	ErrorCode kerror.Code
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewHeartbeatResponse returns a HeartbeatResponse with all fields set to
@@ -83,7 +83,7 @@ func (m *HeartbeatResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *HeartbeatResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&heartbeatResponseInfo, version, m == nil)
@@ -94,8 +94,9 @@ func (m *HeartbeatResponse) DecodeWith(src []byte, version int16, flags kwire.De
 	return d.End(src, i, &heartbeatResponseInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *HeartbeatResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 3 {
+	if version <= 3 { // not flexible
 		if version >= 1 {
 			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 		}
@@ -105,13 +106,18 @@ func (m *HeartbeatResponse) encode(e *codec.Encoder, b []byte, version int16) []
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *HeartbeatResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 4)
 	if version >= 1 {

@@ -16,7 +16,7 @@ import (
 // Version 1 switches to flexible encoding (KIP-482).
 //
 //	field         versions  wire type
-//	Resources     0+        []AlterConfigsResource
+//	Resources     0+        []IncrementalAlterConfigsRequestAlterConfigsResource
 //	ValidateOnly  0+        bool
 type IncrementalAlterConfigsRequest struct {
 	// Resources to change, one entry per resource.
@@ -25,7 +25,7 @@ type IncrementalAlterConfigsRequest struct {
 	// True to check the changes without making them.
 	ValidateOnly bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // IncrementalAlterConfigsRequestAlterConfigsResource is an element of
@@ -34,7 +34,7 @@ type IncrementalAlterConfigsRequest struct {
 //	field         versions  wire type
 //	ResourceType  0+        int8
 //	ResourceName  0+        string
-//	Configs       0+        []AlterableConfig
+//	Configs       0+        []IncrementalAlterConfigsRequestAlterableConfig
 type IncrementalAlterConfigsRequestAlterConfigsResource struct {
 	// Kind of resource: 2 topic, 4 broker, 8 broker logger, 16 client metrics,
 	// 32 group.
@@ -51,7 +51,7 @@ type IncrementalAlterConfigsRequestAlterConfigsResource struct {
 	// Changes to make, at most one per setting.
 	Configs []IncrementalAlterConfigsRequestAlterableConfig
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // IncrementalAlterConfigsRequestAlterableConfig is an element of
@@ -79,10 +79,13 @@ type IncrementalAlterConfigsRequestAlterableConfig struct {
 	// New value as text, or the list items to append or subtract, separated by
 	// commas; null to delete.
 	//
+	// The default silently empties a setting such as cleanup.policy. Set a
+	// value, or set ConfigOperation to 1 to reset the setting.
+	//
 	// Can be null, default "".
 	Value kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewIncrementalAlterConfigsRequest returns an IncrementalAlterConfigsRequest
@@ -108,6 +111,23 @@ func (*IncrementalAlterConfigsRequest) Info() kwire.Info { return incrementalAlt
 // SetDefaults sets all fields to their defaults.
 func (m *IncrementalAlterConfigsRequest) SetDefaults() { *m = IncrementalAlterConfigsRequest{} }
 
+// FindResource returns the first element of Resources with the given key, or
+// nil if there is none. It uses linear search.
+func (m *IncrementalAlterConfigsRequest) FindResource(resourceType int8, resourceName string) *IncrementalAlterConfigsRequestAlterConfigsResource {
+	for i := range m.Resources {
+		if e := &m.Resources[i]; e.ResourceType == resourceType && e.ResourceName == resourceName {
+			return e
+		}
+	}
+	return nil
+}
+
+// NewResponse returns the response to this request: an
+// IncrementalAlterConfigsResponse with all fields set to their defaults.
+func (*IncrementalAlterConfigsRequest) NewResponse() *IncrementalAlterConfigsResponse {
+	return NewIncrementalAlterConfigsResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *IncrementalAlterConfigsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 1 {
@@ -128,7 +148,7 @@ func (m *IncrementalAlterConfigsRequest) Decode(src []byte, version int16) error
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *IncrementalAlterConfigsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&incrementalAlterConfigsRequestInfo, version, m == nil)
@@ -153,6 +173,17 @@ func (m *IncrementalAlterConfigsRequestAlterConfigsResource) SetDefaults() {
 	*m = IncrementalAlterConfigsRequestAlterConfigsResource{}
 }
 
+// FindConfig returns the first element of Configs with the given key, or nil
+// if there is none. It uses linear search.
+func (m *IncrementalAlterConfigsRequestAlterConfigsResource) FindConfig(name string, configOperation int8) *IncrementalAlterConfigsRequestAlterableConfig {
+	for i := range m.Configs {
+		if e := &m.Configs[i]; e.Name == name && e.ConfigOperation == configOperation {
+			return e
+		}
+	}
+	return nil
+}
+
 // NewIncrementalAlterConfigsRequestAlterableConfig returns an
 // IncrementalAlterConfigsRequestAlterableConfig with all fields set to their
 // defaults.
@@ -169,45 +200,53 @@ func (m *IncrementalAlterConfigsRequestAlterableConfig) SetDefaults() {
 	}
 }
 
-// incrementalAlterConfigsRequestSlabs batches the allocations of nested slices.
+// incrementalAlterConfigsRequestSlabs batches the allocations of nested
+// slices. See [codec.Slab].
 type incrementalAlterConfigsRequestSlabs struct {
 	incrementalAlterConfigsRequestAlterableConfigList codec.Slab[IncrementalAlterConfigsRequestAlterableConfig]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *IncrementalAlterConfigsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version == 0 {
+	if version == 0 { // not flexible
 		b = codec.AppendClassicLen(b, len(m.Resources))
 		for j := range m.Resources {
 			if b = m.Resources[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Resources", j)
 			}
 		}
+
 		b = append(b, codec.BoolByte(m.ValidateOnly))
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.AppendCompactLen(b, len(m.Resources))
 	for j := range m.Resources {
 		if b = m.Resources[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Resources", j)
 		}
 	}
+
 	b = append(b, codec.BoolByte(m.ValidateOnly))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *IncrementalAlterConfigsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *incrementalAlterConfigsRequestSlabs) int {
 	form := codec.FormOf(version >= 1)
-	n, i := d.ArrayLen(b, i, form, 4, "Resources")
+	n, i := d.ArrayLen(b, i, form, 4, "Resources") // 4 is a lower bound on an element's size
 	if n > cap(m.Resources) || m.Resources == nil {
 		m.Resources = codec.MakeOuter[IncrementalAlterConfigsRequestAlterConfigsResource](n, &slabs.incrementalAlterConfigsRequestAlterableConfigList)
 	} else if n > len(m.Resources) {
-		clear(m.Resources[len(m.Resources):n])
+		clear(m.Resources[len(m.Resources):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Resources = m.Resources[:n]
-	if version == 0 {
+	if version == 0 { // not flexible
 		for j := range m.Resources {
 			if i = m.Resources[j].decodeClassic(d, b, i, version, slabs, len(m.Resources)-j); i < 0 {
 				return d.InElement(i, "Resources", j)
@@ -220,13 +259,16 @@ func (m *IncrementalAlterConfigsRequest) decode(d *codec.Decoder, b []byte, i in
 			}
 		}
 	}
+
 	m.ValidateOnly, i = d.Bool(b, i, "ValidateOnly")
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 1.
 func (m *IncrementalAlterConfigsRequestAlterConfigsResource) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, byte(m.ResourceType))
 	b = append(e.ClassicStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
+
 	b = codec.AppendClassicLen(b, len(m.Configs))
 	if e.Failed() {
 		return b
@@ -243,45 +285,54 @@ func (m *IncrementalAlterConfigsRequestAlterConfigsResource) encodeClassic(e *co
 			return e.InElement(b, "Configs", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *IncrementalAlterConfigsRequestAlterConfigsResource) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *incrementalAlterConfigsRequestSlabs, groups int) int {
+// decodeClassic is for versions before 1.
+func (m *IncrementalAlterConfigsRequestAlterConfigsResource) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *incrementalAlterConfigsRequestSlabs, remaining int) int {
 	if len(b)-i < 1 {
 		return d.ShortRun(b, i, "ResourceType:1")
 	}
 	m.ResourceType = int8(b[i])
 	i++
+
 	i = d.ClassicString(b, i, &m.ResourceName, "ResourceName")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 5, "Configs")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 5, "Configs") // 5 is a lower bound on an element's size
 	if n > cap(m.Configs) || m.Configs == nil {
-		m.Configs = slabs.incrementalAlterConfigsRequestAlterableConfigList.Make(n, groups, (len(b)-i)/5)
+		m.Configs = slabs.incrementalAlterConfigsRequestAlterableConfigList.Make(n, remaining, (len(b)-i)/5)
 	}
 	m.Configs = m.Configs[:n]
 	for j, list := 0, m.Configs; j < len(list); j++ {
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.Name, "Name")
+
 		if i < 0 || len(b)-i < 1 {
 			return d.InElement(d.ShortRun(b, i, "ConfigOperation:1"), "Configs", j)
 		}
 		elem.ConfigOperation = int8(b[i])
 		i++
+
 		i = d.ClassicNullString(b, i, &elem.Value, "Value")
 		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Configs", j)
 		}
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 1 and later.
 func (m *IncrementalAlterConfigsRequestAlterConfigsResource) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, byte(m.ResourceType))
 	b = append(e.CompactStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
+
 	b = codec.AppendCompactLen(b, len(m.Configs))
 	if e.Failed() {
 		return b
@@ -296,35 +347,42 @@ func (m *IncrementalAlterConfigsRequestAlterConfigsResource) encodeFlexible(e *c
 			return e.InElement(b, "Configs", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *IncrementalAlterConfigsRequestAlterConfigsResource) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *incrementalAlterConfigsRequestSlabs, groups int) int {
+// decodeFlexible is for version 1 and later.
+func (m *IncrementalAlterConfigsRequestAlterConfigsResource) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *incrementalAlterConfigsRequestSlabs, remaining int) int {
 	if len(b)-i < 1 {
 		return d.ShortRun(b, i, "ResourceType:1")
 	}
 	m.ResourceType = int8(b[i])
 	i++
+
 	i = d.CompactString(b, i, &m.ResourceName, "ResourceName")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 4, "Configs")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 4, "Configs") // 4 is a lower bound on an element's size
 	if n > cap(m.Configs) || m.Configs == nil {
-		m.Configs = slabs.incrementalAlterConfigsRequestAlterableConfigList.Make(n, groups, (len(b)-i)/4)
+		m.Configs = slabs.incrementalAlterConfigsRequestAlterableConfigList.Make(n, remaining, (len(b)-i)/4)
 	}
 	m.Configs = m.Configs[:n]
 	for j, list := 0, m.Configs; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
+
 		if i < 0 || len(b)-i < 1 {
 			return d.InElement(d.ShortRun(b, i, "ConfigOperation:1"), "Configs", j)
 		}
 		elem.ConfigOperation = int8(b[i])
 		i++
+
 		i = d.CompactNullString(b, i, &elem.Value, "Value")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Configs", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -19,7 +19,7 @@ import (
 //
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
-//	Responses       0+        []AlterConfigsResourceResponse
+//	Responses       0+        []IncrementalAlterConfigsResponseAlterConfigsResourceResponse
 type IncrementalAlterConfigsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -28,7 +28,7 @@ type IncrementalAlterConfigsResponse struct {
 	// Outcome of the change, one entry per resource.
 	Responses []IncrementalAlterConfigsResponseAlterConfigsResourceResponse
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // IncrementalAlterConfigsResponseAlterConfigsResourceResponse is an element of
@@ -62,7 +62,7 @@ type IncrementalAlterConfigsResponseAlterConfigsResourceResponse struct {
 	// Resource name copied from the request.
 	ResourceName string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewIncrementalAlterConfigsResponse returns an
@@ -107,7 +107,7 @@ func (m *IncrementalAlterConfigsResponse) Decode(src []byte, version int16) erro
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *IncrementalAlterConfigsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&incrementalAlterConfigsResponseInfo, version, m == nil)
@@ -135,9 +135,11 @@ func (m *IncrementalAlterConfigsResponseAlterConfigsResourceResponse) SetDefault
 	}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *IncrementalAlterConfigsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version == 0 {
+	if version == 0 { // not flexible
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 		b = codec.AppendClassicLen(b, len(m.Responses))
 		for j, list := 0, m.Responses; j < len(list); j++ {
 			elem := &list[j]
@@ -152,12 +154,16 @@ func (m *IncrementalAlterConfigsResponse) encode(e *codec.Encoder, b []byte, ver
 				return e.InElement(b, "Responses", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.Responses))
 	for j, list := 0, m.Responses; j < len(list); j++ {
 		elem := &list[j]
@@ -170,18 +176,22 @@ func (m *IncrementalAlterConfigsResponse) encode(e *codec.Encoder, b []byte, ver
 			return e.InElement(b, "Responses", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *IncrementalAlterConfigsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 1)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.ArrayLen(b, i, form, 6, "Responses")
+
+	n, i := d.ArrayLen(b, i, form, 6, "Responses") // 6 is a lower bound on an element's size
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = make([]IncrementalAlterConfigsResponseAlterConfigsResourceResponse, n)
 	}
 	m.Responses = m.Responses[:n]
-	if version == 0 {
+	if version == 0 { // not flexible
 		for j, list := 0, m.Responses; j < len(list); j++ {
 			elem := &list[j]
 			if len(b)-i < 2 {
@@ -189,12 +199,15 @@ func (m *IncrementalAlterConfigsResponse) decode(d *codec.Decoder, b []byte, i i
 			}
 			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 			i += 2
+
 			i = d.ClassicNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
+
 			if i < 0 || len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "ResourceType:1"), "Responses", j)
 			}
 			elem.ResourceType = int8(b[i])
 			i++
+
 			i = d.ClassicString(b, i, &elem.ResourceName, "ResourceName")
 			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
@@ -209,19 +222,23 @@ func (m *IncrementalAlterConfigsResponse) decode(d *codec.Decoder, b []byte, i i
 			}
 			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 			i += 2
+
 			i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
+
 			if i < 0 || len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "ResourceType:1"), "Responses", j)
 			}
 			elem.ResourceType = int8(b[i])
 			i++
+
 			i = d.CompactString(b, i, &elem.ResourceName, "ResourceName")
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Responses", j)
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

@@ -49,6 +49,8 @@ type InitProducerIdRequest struct {
 	// Transactional ID of the producer (transactional.id); null for a producer
 	// that is only idempotent.
 	//
+	// The broker rejects the default. Set it to an ID or to null.
+	//
 	// Can be null, default "".
 	TransactionalId kwire.NullString
 
@@ -80,7 +82,7 @@ type InitProducerIdRequest struct {
 	// Versions 6+.
 	KeepPreparedTxn bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewInitProducerIdRequest returns an InitProducerIdRequest with all fields
@@ -118,6 +120,12 @@ func (m *InitProducerIdRequest) SetDefaults() {
 	}
 }
 
+// NewResponse returns the response to this request: an InitProducerIdResponse
+// with all fields set to their defaults.
+func (*InitProducerIdRequest) NewResponse() *InitProducerIdResponse {
+	return NewInitProducerIdResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *InitProducerIdRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 6 {
@@ -138,7 +146,7 @@ func (m *InitProducerIdRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *InitProducerIdRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&initProducerIdRequestInfo, version, m == nil)
@@ -150,8 +158,9 @@ func (m *InitProducerIdRequest) DecodeWith(src []byte, version int16, flags kwir
 	return d.End(src, i, &initProducerIdRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *InitProducerIdRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.TransactionalId), "TransactionalId"), m.TransactionalId)
 		b = binary.BigEndian.AppendUint32(b, uint32(m.TransactionTimeoutMs))
 		if m.ProducerId != -1 {
@@ -171,8 +180,11 @@ func (m *InitProducerIdRequest) encode(e *codec.Encoder, b []byte, version int16
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.TransactionalId), "TransactionalId"), m.TransactionalId)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.TransactionTimeoutMs))
+
 	if version >= 3 {
 		b = codec.Extend(b, 10)
 		p := b[len(b)-10:]
@@ -186,6 +198,7 @@ func (m *InitProducerIdRequest) encode(e *codec.Encoder, b []byte, version int16
 			return e.NotInVersionWithDefault("ProducerEpoch", "-1")
 		}
 	}
+
 	if version >= 6 {
 		b = codec.Extend(b, 2)
 		p := b[len(b)-2:]
@@ -199,9 +212,12 @@ func (m *InitProducerIdRequest) encode(e *codec.Encoder, b []byte, version int16
 			return e.NotInVersion("KeepPreparedTxn")
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *InitProducerIdRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
 	i = d.NullString(b, i, form, &m.TransactionalId, "TransactionalId")

@@ -68,7 +68,7 @@ type InitProducerIdResponse struct {
 	// Versions 6+, default -1.
 	OngoingTxnProducerEpoch int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewInitProducerIdResponse returns an InitProducerIdResponse with all fields
@@ -121,7 +121,7 @@ func (m *InitProducerIdResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *InitProducerIdResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&initProducerIdResponseInfo, version, m == nil)
@@ -132,14 +132,16 @@ func (m *InitProducerIdResponse) DecodeWith(src []byte, version int16, flags kwi
 	return d.End(src, i, &initProducerIdResponseInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *InitProducerIdResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = codec.Extend(b, 16)
 		p := b[len(b)-16:]
 		binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 		binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
 		binary.BigEndian.PutUint64(p[6:], uint64(m.ProducerId))
 		binary.BigEndian.PutUint16(p[14:], uint16(m.ProducerEpoch))
+
 		if m.OngoingTxnProducerId != -1 {
 			return e.NotInVersionWithDefault("OngoingTxnProducerId", "-1")
 		}
@@ -151,12 +153,15 @@ func (m *InitProducerIdResponse) encode(e *codec.Encoder, b []byte, version int1
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.Extend(b, 16)
 	p := b[len(b)-16:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
 	binary.BigEndian.PutUint64(p[6:], uint64(m.ProducerId))
 	binary.BigEndian.PutUint16(p[14:], uint16(m.ProducerEpoch))
+
 	if version >= 6 {
 		b = codec.Extend(b, 10)
 		p = b[len(b)-10:]
@@ -170,9 +175,12 @@ func (m *InitProducerIdResponse) encode(e *codec.Encoder, b []byte, version int1
 			return e.NotInVersionWithDefault("OngoingTxnProducerEpoch", "-1")
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *InitProducerIdResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")

@@ -17,7 +17,7 @@ import (
 //
 //	field    versions  wire type
 //	GroupId  0+        string
-//	Topics   0+        []InitializeStateData
+//	Topics   0+        []InitializeShareGroupStateRequestInitializeStateData
 type InitializeShareGroupStateRequest struct {
 	// Group ID of the share group (KIP-932).
 	GroupId string
@@ -25,7 +25,7 @@ type InitializeShareGroupStateRequest struct {
 	// Partitions to initialize, grouped by topic.
 	Topics []InitializeShareGroupStateRequestInitializeStateData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // InitializeShareGroupStateRequestInitializeStateData is an element of
@@ -33,7 +33,7 @@ type InitializeShareGroupStateRequest struct {
 //
 //	field       versions  wire type
 //	TopicId     0+        uuid
-//	Partitions  0+        []PartitionData
+//	Partitions  0+        []InitializeShareGroupStateRequestPartitionData
 type InitializeShareGroupStateRequestInitializeStateData struct {
 	// UUID of the topic that this entry describes.
 	TopicId kwire.UUID
@@ -42,7 +42,7 @@ type InitializeShareGroupStateRequestInitializeStateData struct {
 	// each.
 	Partitions []InitializeShareGroupStateRequestPartitionData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // InitializeShareGroupStateRequestPartitionData is an element of
@@ -65,7 +65,7 @@ type InitializeShareGroupStateRequestPartitionData struct {
 	// partition is first used.
 	StartOffset int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewInitializeShareGroupStateRequest returns an
@@ -93,6 +93,12 @@ func (*InitializeShareGroupStateRequest) Info() kwire.Info {
 // SetDefaults sets all fields to their defaults.
 func (m *InitializeShareGroupStateRequest) SetDefaults() { *m = InitializeShareGroupStateRequest{} }
 
+// NewResponse returns the response to this request: an
+// InitializeShareGroupStateResponse with all fields set to their defaults.
+func (*InitializeShareGroupStateRequest) NewResponse() *InitializeShareGroupStateResponse {
+	return NewInitializeShareGroupStateResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *InitializeShareGroupStateRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -113,7 +119,7 @@ func (m *InitializeShareGroupStateRequest) Decode(src []byte, version int16) err
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *InitializeShareGroupStateRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&initializeShareGroupStateRequestInfo, version, m == nil)
@@ -150,13 +156,16 @@ func (m *InitializeShareGroupStateRequestPartitionData) SetDefaults() {
 	*m = InitializeShareGroupStateRequestPartitionData{}
 }
 
-// initializeShareGroupStateRequestSlabs batches the allocations of nested slices.
+// initializeShareGroupStateRequestSlabs batches the allocations of nested
+// slices. See [codec.Slab].
 type initializeShareGroupStateRequestSlabs struct {
 	initializeShareGroupStateRequestPartitionDataList codec.Slab[InitializeShareGroupStateRequestPartitionData]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *InitializeShareGroupStateRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -166,16 +175,20 @@ func (m *InitializeShareGroupStateRequest) encode(e *codec.Encoder, b []byte, ve
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *InitializeShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *initializeShareGroupStateRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[InitializeShareGroupStateRequestInitializeStateData](n, &slabs.initializeShareGroupStateRequestPartitionDataList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -183,11 +196,13 @@ func (m *InitializeShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i 
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *InitializeShareGroupStateRequestInitializeStateData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
@@ -196,24 +211,27 @@ func (m *InitializeShareGroupStateRequestInitializeStateData) encode(e *codec.En
 		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
 		binary.BigEndian.PutUint32(p[4:], uint32(elem.StateEpoch))
 		binary.BigEndian.PutUint64(p[8:], uint64(elem.StartOffset))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *InitializeShareGroupStateRequestInitializeStateData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *initializeShareGroupStateRequestSlabs, groups int) int {
+func (m *InitializeShareGroupStateRequestInitializeStateData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *initializeShareGroupStateRequestSlabs, remaining int) int {
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 17, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 17, "Partitions") // 17 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.initializeShareGroupStateRequestPartitionDataList.Make(n, groups, (len(b)-i)/17)
+		m.Partitions = slabs.initializeShareGroupStateRequestPartitionDataList.Make(n, remaining, (len(b)-i)/17)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -226,11 +244,13 @@ func (m *InitializeShareGroupStateRequestInitializeStateData) decode(d *codec.De
 		elem.StateEpoch = int32(binary.BigEndian.Uint32(p[4:]))
 		elem.StartOffset = int64(binary.BigEndian.Uint64(p[8:]))
 		i += 16
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -20,12 +20,12 @@ import (
 // COORDINATOR_LOAD_IN_PROGRESS, FENCED_STATE_EPOCH and INVALID_REQUEST.
 //
 //	field    versions  wire type
-//	Results  0+        []InitializeStateResult
+//	Results  0+        []InitializeShareGroupStateResponseInitializeStateResult
 type InitializeShareGroupStateResponse struct {
 	// Outcome of the initialization, grouped by topic.
 	Results []InitializeShareGroupStateResponseInitializeStateResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // InitializeShareGroupStateResponseInitializeStateResult is an element of
@@ -33,7 +33,7 @@ type InitializeShareGroupStateResponse struct {
 //
 //	field       versions  wire type
 //	TopicId     0+        uuid
-//	Partitions  0+        []PartitionResult
+//	Partitions  0+        []InitializeShareGroupStateResponsePartitionResult
 type InitializeShareGroupStateResponseInitializeStateResult struct {
 	// UUID of the topic that this entry describes.
 	TopicId kwire.UUID
@@ -41,7 +41,7 @@ type InitializeShareGroupStateResponseInitializeStateResult struct {
 	// Outcome for each partition of this topic.
 	Partitions []InitializeShareGroupStateResponsePartitionResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // InitializeShareGroupStateResponsePartitionResult is an element of
@@ -64,7 +64,7 @@ type InitializeShareGroupStateResponsePartitionResult struct {
 	// Can be null, default null.
 	ErrorMessage kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewInitializeShareGroupStateResponse returns an
@@ -111,7 +111,7 @@ func (m *InitializeShareGroupStateResponse) Decode(src []byte, version int16) er
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *InitializeShareGroupStateResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&initializeShareGroupStateResponseInfo, version, m == nil)
@@ -148,11 +148,13 @@ func (m *InitializeShareGroupStateResponsePartitionResult) SetDefaults() {
 	*m = InitializeShareGroupStateResponsePartitionResult{}
 }
 
-// initializeShareGroupStateResponseSlabs batches the allocations of nested slices.
+// initializeShareGroupStateResponseSlabs batches the allocations of nested
+// slices. See [codec.Slab].
 type initializeShareGroupStateResponseSlabs struct {
 	initializeShareGroupStateResponsePartitionResultList codec.Slab[InitializeShareGroupStateResponsePartitionResult]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *InitializeShareGroupStateResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Results))
 	for j := range m.Results {
@@ -160,15 +162,18 @@ func (m *InitializeShareGroupStateResponse) encode(e *codec.Encoder, b []byte, v
 			return e.InElement(b, "Results", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *InitializeShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *initializeShareGroupStateResponseSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results") // 18 is a lower bound on an element's size
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = codec.MakeOuter[InitializeShareGroupStateResponseInitializeStateResult](n, &slabs.initializeShareGroupStateResponsePartitionResultList)
 	} else if n > len(m.Results) {
-		clear(m.Results[len(m.Results):n])
+		clear(m.Results[len(m.Results):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Results = m.Results[:n]
 	for j := range m.Results {
@@ -176,11 +181,13 @@ func (m *InitializeShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i
 			return d.InElement(i, "Results", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *InitializeShareGroupStateResponseInitializeStateResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
@@ -188,24 +195,27 @@ func (m *InitializeShareGroupStateResponseInitializeStateResult) encode(e *codec
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+
 		b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *InitializeShareGroupStateResponseInitializeStateResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *initializeShareGroupStateResponseSlabs, groups int) int {
+func (m *InitializeShareGroupStateResponseInitializeStateResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *initializeShareGroupStateResponseSlabs, remaining int) int {
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions") // 8 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.initializeShareGroupStateResponsePartitionResultList.Make(n, groups, (len(b)-i)/8)
+		m.Partitions = slabs.initializeShareGroupStateResponsePartitionResultList.Make(n, remaining, (len(b)-i)/8)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -217,12 +227,14 @@ func (m *InitializeShareGroupStateResponseInitializeStateResult) decode(d *codec
 		elem.Partition = int32(binary.BigEndian.Uint32(p))
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 		i += 6
+
 		i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

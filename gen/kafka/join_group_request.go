@@ -56,7 +56,10 @@ type JoinGroupRequest struct {
 	// Time in milliseconds that members have to rejoin once a rebalance begins
 	// (KIP-62); version 0 does not have it and uses SessionTimeoutMs instead.
 	//
-	// Versions 1+ (omitted in others), default -1.
+	// With the default, a rebalance removes members instead of waiting for
+	// them. Set a time such as 60000.
+	//
+	// Versions 1+ (silently omitted in others), default -1.
 	RebalanceTimeoutMs int32
 
 	// ID that the coordinator gave to this member; empty when it joins for the
@@ -80,10 +83,10 @@ type JoinGroupRequest struct {
 	// Reason why the member joins, for the coordinator's log (KIP-800); null
 	// when it gives none.
 	//
-	// Versions 8+ (omitted in others), can be null, default null.
+	// Versions 8+ (silently omitted in others), can be null, default null.
 	Reason kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // JoinGroupRequestProtocol is an element of JoinGroupRequest.Protocols.
@@ -101,7 +104,7 @@ type JoinGroupRequestProtocol struct {
 	// consumers an encoded ConsumerProtocolSubscription.
 	Metadata []byte
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewJoinGroupRequest returns a JoinGroupRequest with all fields set to their
@@ -132,6 +135,21 @@ func (m *JoinGroupRequest) SetDefaults() {
 		RebalanceTimeoutMs: -1,
 	}
 }
+
+// FindProtocol returns the first element of Protocols with the given key, or
+// nil if there is none. It uses linear search.
+func (m *JoinGroupRequest) FindProtocol(name string) *JoinGroupRequestProtocol {
+	for i := range m.Protocols {
+		if e := &m.Protocols[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
+// NewResponse returns the response to this request: a JoinGroupResponse with
+// all fields set to their defaults.
+func (*JoinGroupRequest) NewResponse() *JoinGroupResponse { return NewJoinGroupResponse() }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *JoinGroupRequest) Encode(dst []byte, version int16) ([]byte, error) {
@@ -165,7 +183,7 @@ func (m *JoinGroupRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *JoinGroupRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 9 {
 		return codec.Unsupported(&joinGroupRequestInfo, version, m == nil)
@@ -183,8 +201,9 @@ func NewJoinGroupRequestProtocol() *JoinGroupRequestProtocol { return new(JoinGr
 // SetDefaults sets all fields to their defaults.
 func (m *JoinGroupRequestProtocol) SetDefaults() { *m = JoinGroupRequestProtocol{} }
 
+// encode appends m to b, and records the first error in e.
 func (m *JoinGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 5 {
+	if version <= 5 { // not flexible
 		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 		b = binary.BigEndian.AppendUint32(b, uint32(m.SessionTimeoutMs))
 		if version >= 1 {
@@ -197,6 +216,7 @@ func (m *JoinGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []b
 			return e.NotInVersion("GroupInstanceId")
 		}
 		b = append(e.ClassicStringLen(b, len(m.ProtocolType), "ProtocolType"), m.ProtocolType...)
+
 		b = codec.AppendClassicLen(b, len(m.Protocols))
 		if e.Failed() {
 			return b
@@ -213,19 +233,25 @@ func (m *JoinGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []b
 				return e.InElement(b, "Protocols", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+
 	b = codec.Extend(b, 8)
 	p := b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.SessionTimeoutMs))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.RebalanceTimeoutMs))
+
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 	b = e.CompactNullString(b, m.GroupInstanceId, "GroupInstanceId")
 	b = append(e.CompactStringLen(b, len(m.ProtocolType), "ProtocolType"), m.ProtocolType...)
+
 	b = codec.AppendCompactLen(b, len(m.Protocols))
 	if e.Failed() {
 		return b
@@ -240,12 +266,15 @@ func (m *JoinGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []b
 			return e.InElement(b, "Protocols", j)
 		}
 	}
+
 	if version >= 8 {
 		b = e.CompactNullString(b, m.Reason, "Reason")
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *JoinGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 6)
 	i = d.String(b, i, form, &m.GroupId, "GroupId")
@@ -262,12 +291,13 @@ func (m *JoinGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int
 		m.GroupInstanceId = kwire.NullString{}
 	}
 	i = d.String(b, i, form, &m.ProtocolType, "ProtocolType")
-	n, i := d.ArrayLen(b, i, form, 3, "Protocols")
+
+	n, i := d.ArrayLen(b, i, form, 3, "Protocols") // 3 is a lower bound on an element's size
 	if n > cap(m.Protocols) || m.Protocols == nil {
 		m.Protocols = make([]JoinGroupRequestProtocol, n)
 	}
 	m.Protocols = m.Protocols[:n]
-	if version <= 5 {
+	if version <= 5 { // not flexible
 		for j, list := 0, m.Protocols; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.Name, "Name")
@@ -283,12 +313,13 @@ func (m *JoinGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int
 			i = d.CompactString(b, i, &elem.Name, "Name")
 			i = d.CompactBytes(b, i, codec.Compact, &elem.Metadata, "Metadata")
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Protocols", j)
 			}
 		}
 	}
+
 	if version >= 8 {
 		i = d.CompactNullString(b, i, &m.Reason, "Reason")
 	} else {

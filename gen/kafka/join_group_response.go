@@ -53,7 +53,7 @@ type JoinGroupResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
 	//
-	// Versions 2+ (omitted in others).
+	// Versions 2+ (silently omitted in others).
 	ThrottleTimeMs int32
 
 	// Error code of the attempt to join; 0 means success.
@@ -68,7 +68,7 @@ type JoinGroupResponse struct {
 	// Kind of group, for instance consumer or connect; null with an error
 	// (KIP-559).
 	//
-	// Versions 7+ (omitted in others), can be null, default null.
+	// Versions 7+ (silently omitted in others), can be null, default null.
 	ProtocolType kwire.NullString
 
 	// Protocol that the coordinator chose among those all members support; with
@@ -94,7 +94,7 @@ type JoinGroupResponse struct {
 	// gets an empty list.
 	Members []JoinGroupResponseMember
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // JoinGroupResponseMember is an element of JoinGroupResponse.Members.
@@ -110,14 +110,14 @@ type JoinGroupResponseMember struct {
 	// Name that the operator gave to a static member (group.instance.id,
 	// KIP-345); null for a dynamic member.
 	//
-	// Versions 5+ (omitted in others), can be null, default null.
+	// Versions 5+ (silently omitted in others), can be null, default null.
 	GroupInstanceId kwire.NullString
 
 	// Data about the member for the chosen protocol, from its JoinGroup
 	// request.
 	Metadata []byte
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewJoinGroupResponse returns a JoinGroupResponse with all fields set to
@@ -181,7 +181,7 @@ func (m *JoinGroupResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *JoinGroupResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 9 {
 		return codec.Unsupported(&joinGroupResponseInfo, version, m == nil)
@@ -199,15 +199,18 @@ func NewJoinGroupResponseMember() *JoinGroupResponseMember { return new(JoinGrou
 // SetDefaults sets all fields to their defaults.
 func (m *JoinGroupResponseMember) SetDefaults() { *m = JoinGroupResponseMember{} }
 
+// encode appends m to b, and records the first error in e.
 func (m *JoinGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 5 {
+	if version <= 5 { // not flexible
 		if version >= 2 {
 			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 		}
+
 		b = codec.Extend(b, 6)
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint16(p, uint16(m.ErrorCode))
 		binary.BigEndian.PutUint32(p[2:], uint32(m.GenerationId))
+
 		if !m.ProtocolName.Valid {
 			return e.NotNullable("ProtocolName")
 		}
@@ -217,6 +220,7 @@ func (m *JoinGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []
 			return e.NotInVersion("SkipAssignment")
 		}
 		b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
+
 		b = codec.AppendClassicLen(b, len(m.Members))
 		if e.Failed() {
 			return b
@@ -236,16 +240,20 @@ func (m *JoinGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []
 				return e.InElement(b, "Members", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.Extend(b, 10)
 	p := b[len(b)-10:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
 	binary.BigEndian.PutUint32(p[6:], uint32(m.GenerationId))
+
 	if version >= 7 {
 		b = e.CompactNullString(b, m.ProtocolType, "ProtocolType")
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ProtocolName), "ProtocolName"), m.ProtocolName)
@@ -262,6 +270,7 @@ func (m *JoinGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []
 		return e.NotInVersion("SkipAssignment")
 	}
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
+
 	b = codec.AppendCompactLen(b, len(m.Members))
 	if e.Failed() {
 		return b
@@ -277,9 +286,12 @@ func (m *JoinGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []
 			return e.InElement(b, "Members", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *JoinGroupResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 6)
 	if version >= 2 {
@@ -303,12 +315,13 @@ func (m *JoinGroupResponse) decode(d *codec.Decoder, b []byte, i int, version in
 		m.SkipAssignment = false
 	}
 	i = d.String(b, i, form, &m.MemberId, "MemberId")
-	n, i := d.ArrayLen(b, i, form, 4, "Members")
+
+	n, i := d.ArrayLen(b, i, form, 4, "Members") // 4 is a lower bound on an element's size
 	if n > cap(m.Members) || m.Members == nil {
 		m.Members = make([]JoinGroupResponseMember, n)
 	}
 	m.Members = m.Members[:n]
-	if version <= 5 {
+	if version <= 5 { // not flexible
 		for j, list := 0, m.Members; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.MemberId, "MemberId")
@@ -330,11 +343,12 @@ func (m *JoinGroupResponse) decode(d *codec.Decoder, b []byte, i int, version in
 			i = d.CompactNullString(b, i, &elem.GroupInstanceId, "GroupInstanceId")
 			i = d.CompactBytes(b, i, codec.Compact, &elem.Metadata, "Metadata")
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Members", j)
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

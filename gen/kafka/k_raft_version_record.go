@@ -25,7 +25,7 @@ type KRaftVersionRecord struct {
 	// configuration, 1 for one whose voters can change.
 	KRaftVersion int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewKRaftVersionRecord returns a KRaftVersionRecord with all fields set to
@@ -67,7 +67,7 @@ func (m *KRaftVersionRecord) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *KRaftVersionRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&kRaftVersionRecordInfo, version, m == nil)
@@ -78,14 +78,18 @@ func (m *KRaftVersionRecord) DecodeWith(src []byte, version int16, flags kwire.D
 	return d.End(src, i, &kRaftVersionRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *KRaftVersionRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 4)
 	p := b[len(b)-4:]
 	binary.BigEndian.PutUint16(p, uint16(m.Version))
 	binary.BigEndian.PutUint16(p[2:], uint16(m.KRaftVersion))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *KRaftVersionRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Version, i = d.Int16(b, i, "Version")
 	m.KRaftVersion, i = d.Int16(b, i, "KRaftVersion")

@@ -20,8 +20,8 @@ import (
 //	field           versions  wire type
 //	Version         0+        int16
 //	LeaderId        0+        int32
-//	Voters          0+        []Voter
-//	GrantingVoters  0+        []Voter
+//	Voters          0+        []LeaderChangeMessageVoter
+//	GrantingVoters  0+        []LeaderChangeMessageVoter
 type LeaderChangeMessage struct {
 	// Schema version of the rest of the record.
 	Version int16
@@ -35,7 +35,7 @@ type LeaderChangeMessage struct {
 	// Voters that voted for the leader; they are a majority.
 	GrantingVoters []LeaderChangeMessageVoter
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // LeaderChangeMessageVoter is an element of LeaderChangeMessage.Voters, and an
@@ -54,7 +54,7 @@ type LeaderChangeMessageVoter struct {
 	// Versions 1+.
 	VoterDirectoryId kwire.UUID
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewLeaderChangeMessage returns a LeaderChangeMessage with all fields set to
@@ -96,7 +96,7 @@ func (m *LeaderChangeMessage) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *LeaderChangeMessage) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&leaderChangeMessageInfo, version, m == nil)
@@ -114,30 +114,37 @@ func NewLeaderChangeMessageVoter() *LeaderChangeMessageVoter { return new(Leader
 // SetDefaults sets all fields to their defaults.
 func (m *LeaderChangeMessageVoter) SetDefaults() { *m = LeaderChangeMessageVoter{} }
 
+// encode appends m to b, and records the first error in e.
 func (m *LeaderChangeMessage) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint16(p, uint16(m.Version))
 	binary.BigEndian.PutUint32(p[2:], uint32(m.LeaderId))
+
 	b = codec.AppendCompactLen(b, len(m.Voters))
 	for j := range m.Voters {
 		if b = m.Voters[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Voters", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.GrantingVoters))
 	for j := range m.GrantingVoters {
 		if b = m.GrantingVoters[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "GrantingVoters", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *LeaderChangeMessage) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Version, i = d.Int16(b, i, "Version")
 	m.LeaderId, i = d.Int32(b, i, "LeaderId")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Voters")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Voters") // 5 is a lower bound on an element's size
 	if n > cap(m.Voters) || m.Voters == nil {
 		m.Voters = make([]LeaderChangeMessageVoter, n)
 	}
@@ -147,7 +154,8 @@ func (m *LeaderChangeMessage) decode(d *codec.Decoder, b []byte, i int, version 
 			return d.InElement(i, "Voters", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "GrantingVoters")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "GrantingVoters") // 5 is a lower bound on an element's size
 	if n > cap(m.GrantingVoters) || m.GrantingVoters == nil {
 		m.GrantingVoters = make([]LeaderChangeMessageVoter, n)
 	}
@@ -157,6 +165,7 @@ func (m *LeaderChangeMessage) decode(d *codec.Decoder, b []byte, i int, version 
 			return d.InElement(i, "GrantingVoters", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -176,6 +185,7 @@ func (m *LeaderChangeMessageVoter) decode(d *codec.Decoder, b []byte, i int, ver
 	}
 	m.VoterId = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	if version >= 1 {
 		if len(b)-i < 16 {
 			return d.ShortRun(b, i, "VoterDirectoryId:16")
@@ -185,5 +195,6 @@ func (m *LeaderChangeMessageVoter) decode(d *codec.Decoder, b []byte, i int, ver
 	} else {
 		m.VoterDirectoryId = kwire.UUID{}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

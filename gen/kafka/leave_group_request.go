@@ -25,7 +25,7 @@ import (
 //	field     versions  wire type
 //	GroupId   0+        string
 //	MemberId  0-2       string
-//	Members   3+        []MemberIdentity
+//	Members   3+        []LeaveGroupRequestMemberIdentity
 type LeaveGroupRequest struct {
 	// Group ID, the name that all members of the group share.
 	GroupId string
@@ -41,7 +41,7 @@ type LeaveGroupRequest struct {
 	// Versions 3+.
 	Members []LeaveGroupRequestMemberIdentity
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // LeaveGroupRequestMemberIdentity is an element of LeaveGroupRequest.Members.
@@ -66,10 +66,10 @@ type LeaveGroupRequestMemberIdentity struct {
 	// Reason why the member leaves, for the coordinator's log (KIP-800); null
 	// when none is given.
 	//
-	// Versions 5+ (omitted in others), can be null, default null.
+	// Versions 5+ (silently omitted in others), can be null, default null.
 	Reason kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewLeaveGroupRequest returns a LeaveGroupRequest with all fields set to
@@ -93,6 +93,10 @@ func (*LeaveGroupRequest) Info() kwire.Info { return leaveGroupRequestInfo }
 // SetDefaults sets all fields to their defaults.
 func (m *LeaveGroupRequest) SetDefaults() { *m = LeaveGroupRequest{} }
 
+// NewResponse returns the response to this request: a LeaveGroupResponse with
+// all fields set to their defaults.
+func (*LeaveGroupRequest) NewResponse() *LeaveGroupResponse { return NewLeaveGroupResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *LeaveGroupRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 5 {
@@ -113,7 +117,7 @@ func (m *LeaveGroupRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *LeaveGroupRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&leaveGroupRequestInfo, version, m == nil)
@@ -134,9 +138,11 @@ func NewLeaveGroupRequestMemberIdentity() *LeaveGroupRequestMemberIdentity {
 // SetDefaults sets all fields to their defaults.
 func (m *LeaveGroupRequestMemberIdentity) SetDefaults() { *m = LeaveGroupRequestMemberIdentity{} }
 
+// encode appends m to b, and records the first error in e.
 func (m *LeaveGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 3 {
+	if version <= 3 { // not flexible
 		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+
 		if version <= 2 {
 			b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 			if len(m.Members) != 0 {
@@ -146,6 +152,7 @@ func (m *LeaveGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []
 			if m.MemberId != "" {
 				return e.NotInVersion("MemberId")
 			}
+
 			b = codec.AppendClassicLen(b, len(m.Members))
 			if e.Failed() {
 				return b
@@ -162,15 +169,19 @@ func (m *LeaveGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []
 				}
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	if m.MemberId != "" {
 		return e.NotInVersion("MemberId")
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Members))
 	if e.Failed() {
 		return b
@@ -187,24 +198,29 @@ func (m *LeaveGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []
 			return e.InElement(b, "Members", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *LeaveGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 4)
 	var n int
 	i = d.String(b, i, form, &m.GroupId, "GroupId")
+
 	if version <= 2 {
 		i = d.ClassicString(b, i, &m.MemberId, "MemberId")
 		m.Members = nil
 	} else {
 		m.MemberId = ""
-		n, i = d.ArrayLen(b, i, form, 3, "Members")
+
+		n, i = d.ArrayLen(b, i, form, 3, "Members") // 3 is a lower bound on an element's size
 		if n > cap(m.Members) || m.Members == nil {
 			m.Members = make([]LeaveGroupRequestMemberIdentity, n)
 		}
 		m.Members = m.Members[:n]
-		if version <= 3 {
+		if version <= 3 { // not flexible
 			for j, list := 0, m.Members; j < len(list); j++ {
 				elem := &list[j]
 				i = d.ClassicString(b, i, &elem.MemberId, "MemberId")
@@ -226,12 +242,13 @@ func (m *LeaveGroupRequest) decode(d *codec.Decoder, b []byte, i int, version in
 					elem.Reason = kwire.NullString{}
 				}
 				if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-					i++
+					i++ // skip the tag count, 0
 				} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 					return d.InElement(i, "Members", j)
 				}
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

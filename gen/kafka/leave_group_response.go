@@ -29,12 +29,12 @@ import (
 //	field           versions  wire type
 //	ThrottleTimeMs  1+        int32
 //	ErrorCode       0+        int16
-//	Members         3+        []MemberResponse
+//	Members         3+        []LeaveGroupResponseMemberResponse
 type LeaveGroupResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
 	//
-	// Versions 1+ (omitted in others).
+	// Versions 1+ (silently omitted in others).
 	ThrottleTimeMs int32
 
 	// Error code that applies to the request as a whole; 0 means that, since
@@ -46,7 +46,7 @@ type LeaveGroupResponse struct {
 	// Versions 3+.
 	Members []LeaveGroupResponseMemberResponse
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // LeaveGroupResponseMemberResponse is an element of
@@ -77,7 +77,7 @@ type LeaveGroupResponseMemberResponse struct {
 	// Versions 3+.
 	ErrorCode kerror.Code
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewLeaveGroupResponse returns a LeaveGroupResponse with all fields set to
@@ -120,7 +120,7 @@ func (m *LeaveGroupResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *LeaveGroupResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&leaveGroupResponseInfo, version, m == nil)
@@ -147,12 +147,14 @@ func (m *LeaveGroupResponseMemberResponse) SetDefaults() {
 	}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *LeaveGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 3 {
+	if version <= 3 { // not flexible
 		if version >= 1 {
 			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 		}
 		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+
 		if version >= 3 {
 			b = codec.AppendClassicLen(b, len(m.Members))
 			for j, list := 0, m.Members; j < len(list); j++ {
@@ -170,15 +172,19 @@ func (m *LeaveGroupResponse) encode(e *codec.Encoder, b []byte, version int16) [
 		} else if len(m.Members) != 0 {
 			return e.NotInVersion("Members")
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = codec.AppendCompactLen(b, len(m.Members))
 	for j, list := 0, m.Members; j < len(list); j++ {
 		elem := &list[j]
@@ -190,9 +196,12 @@ func (m *LeaveGroupResponse) encode(e *codec.Encoder, b []byte, version int16) [
 			return e.InElement(b, "Members", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *LeaveGroupResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 4)
 	var n int
@@ -202,22 +211,25 @@ func (m *LeaveGroupResponse) decode(d *codec.Decoder, b []byte, i int, version i
 		m.ThrottleTimeMs = 0
 	}
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
+
 	if version >= 3 {
-		n, i = d.ArrayLen(b, i, form, 5, "Members")
+		n, i = d.ArrayLen(b, i, form, 5, "Members") // 5 is a lower bound on an element's size
 		if n > cap(m.Members) || m.Members == nil {
 			m.Members = make([]LeaveGroupResponseMemberResponse, n)
 		}
 		m.Members = m.Members[:n]
-		if version <= 3 {
+		if version <= 3 { // not flexible
 			for j, list := 0, m.Members; j < len(list); j++ {
 				elem := &list[j]
 				i = d.ClassicString(b, i, &elem.MemberId, "MemberId")
 				i = d.ClassicNullString(b, i, &elem.GroupInstanceId, "GroupInstanceId")
+
 				if i < 0 || len(b)-i < 2 {
 					return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Members", j)
 				}
 				elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 				i += 2
+
 				codec.DropTags(&elem.UnknownTags)
 			}
 		} else {
@@ -225,13 +237,15 @@ func (m *LeaveGroupResponse) decode(d *codec.Decoder, b []byte, i int, version i
 				elem := &list[j]
 				i = d.CompactString(b, i, &elem.MemberId, "MemberId")
 				i = d.CompactNullString(b, i, &elem.GroupInstanceId, "GroupInstanceId")
+
 				if i < 0 || len(b)-i < 2 {
 					return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Members", j)
 				}
 				elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 				i += 2
+
 				if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-					i++
+					i++ // skip the tag count, 0
 				} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 					return d.InElement(i, "Members", j)
 				}
@@ -240,5 +254,6 @@ func (m *LeaveGroupResponse) decode(d *codec.Decoder, b []byte, i int, version i
 	} else {
 		m.Members = nil
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

@@ -28,7 +28,7 @@ type ListConfigResourcesRequest struct {
 	// Versions 1+, see kenum.ConfigResourceType for named values.
 	ResourceTypes []int8
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewListConfigResourcesRequest returns a ListConfigResourcesRequest with all
@@ -54,6 +54,12 @@ func (*ListConfigResourcesRequest) Info() kwire.Info { return listConfigResource
 // SetDefaults sets all fields to their defaults.
 func (m *ListConfigResourcesRequest) SetDefaults() { *m = ListConfigResourcesRequest{} }
 
+// NewResponse returns the response to this request: a
+// ListConfigResourcesResponse with all fields set to their defaults.
+func (*ListConfigResourcesRequest) NewResponse() *ListConfigResourcesResponse {
+	return NewListConfigResourcesResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ListConfigResourcesRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 1 {
@@ -74,7 +80,7 @@ func (m *ListConfigResourcesRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ListConfigResourcesRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&listConfigResourcesRequestInfo, version, m == nil)
@@ -85,6 +91,7 @@ func (m *ListConfigResourcesRequest) DecodeWith(src []byte, version int16, flags
 	return d.End(src, i, &listConfigResourcesRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ListConfigResourcesRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version >= 1 {
 		b = codec.AppendInts(b, codec.Compact, m.ResourceTypes)
@@ -94,6 +101,8 @@ func (m *ListConfigResourcesRequest) encode(e *codec.Encoder, b []byte, version 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ListConfigResourcesRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	if version >= 1 {
 		i = codec.Ints(d, b, i, codec.Compact, &m.ResourceTypes, nil, 1, "ResourceTypes")

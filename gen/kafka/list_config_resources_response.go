@@ -22,7 +22,7 @@ import (
 //	field            versions  wire type
 //	ThrottleTimeMs   0+        int32
 //	ErrorCode        0+        int16
-//	ConfigResources  0+        []ConfigResource
+//	ConfigResources  0+        []ListConfigResourcesResponseConfigResource
 type ListConfigResourcesResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -34,7 +34,7 @@ type ListConfigResourcesResponse struct {
 	// Resources found, one entry for each.
 	ConfigResources []ListConfigResourcesResponseConfigResource
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ListConfigResourcesResponseConfigResource is an element of
@@ -54,11 +54,11 @@ type ListConfigResourcesResponseConfigResource struct {
 	// Kind of resource: 2 topic, 4 broker, 8 broker logger, 16 client metrics,
 	// 32 group.
 	//
-	// Versions 1+ (omitted in others), default 16, see kenum.ConfigResourceType
-	// for named values.
+	// Versions 1+ (silently omitted in others), default 16, see
+	// kenum.ConfigResourceType for named values.
 	ResourceType int8
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewListConfigResourcesResponse returns a ListConfigResourcesResponse with
@@ -103,7 +103,7 @@ func (m *ListConfigResourcesResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ListConfigResourcesResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&listConfigResourcesResponseInfo, version, m == nil)
@@ -131,11 +131,13 @@ func (m *ListConfigResourcesResponseConfigResource) SetDefaults() {
 	}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ListConfigResourcesResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = codec.AppendCompactLen(b, len(m.ConfigResources))
 	for j, list := 0, m.ConfigResources; j < len(list); j++ {
 		elem := &list[j]
@@ -148,13 +150,17 @@ func (m *ListConfigResourcesResponse) encode(e *codec.Encoder, b []byte, version
 			return e.InElement(b, "ConfigResources", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ListConfigResourcesResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 2, "ConfigResources")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 2, "ConfigResources") // 2 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.ConfigResources) || m.ConfigResources == nil {
 		m.ConfigResources = make([]ListConfigResourcesResponseConfigResource, n)
@@ -163,6 +169,7 @@ func (m *ListConfigResourcesResponse) decode(d *codec.Decoder, b []byte, i int, 
 	for j, list := 0, m.ConfigResources; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.ResourceName, "ResourceName")
+
 		if version >= 1 {
 			if i < 0 || len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "ResourceType:1"), "ConfigResources", j)
@@ -172,11 +179,13 @@ func (m *ListConfigResourcesResponse) decode(d *codec.Decoder, b []byte, i int, 
 		} else {
 			elem.ResourceType = 16
 		}
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "ConfigResources", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

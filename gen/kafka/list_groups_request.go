@@ -39,7 +39,7 @@ type ListGroupsRequest struct {
 	// Versions 5+.
 	TypesFilter []string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewListGroupsRequest returns a ListGroupsRequest with all fields set to
@@ -63,6 +63,10 @@ func (*ListGroupsRequest) Info() kwire.Info { return listGroupsRequestInfo }
 // SetDefaults sets all fields to their defaults.
 func (m *ListGroupsRequest) SetDefaults() { *m = ListGroupsRequest{} }
 
+// NewResponse returns the response to this request: a ListGroupsResponse with
+// all fields set to their defaults.
+func (*ListGroupsRequest) NewResponse() *ListGroupsResponse { return NewListGroupsResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ListGroupsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 5 {
@@ -83,7 +87,7 @@ func (m *ListGroupsRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ListGroupsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&listGroupsRequestInfo, version, m == nil)
@@ -95,8 +99,9 @@ func (m *ListGroupsRequest) DecodeWith(src []byte, version int16, flags kwire.De
 	return d.End(src, i, &listGroupsRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ListGroupsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 2 {
+	if version <= 2 { // not flexible
 		if len(m.StatesFilter) != 0 {
 			return e.NotInVersion("StatesFilter")
 		}
@@ -108,6 +113,8 @@ func (m *ListGroupsRequest) encode(e *codec.Encoder, b []byte, version int16) []
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	if version >= 4 {
 		b = e.Strings(b, codec.Compact, m.StatesFilter, "StatesFilter")
 	} else if len(m.StatesFilter) != 0 {
@@ -121,6 +128,8 @@ func (m *ListGroupsRequest) encode(e *codec.Encoder, b []byte, version int16) []
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ListGroupsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 3)
 	if version >= 4 {

@@ -29,12 +29,12 @@ import (
 //	field           versions  wire type
 //	ThrottleTimeMs  1+        int32
 //	ErrorCode       0+        int16
-//	Groups          0+        []ListedGroup
+//	Groups          0+        []ListGroupsResponseListedGroup
 type ListGroupsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
 	//
-	// Versions 1+ (omitted in others).
+	// Versions 1+ (silently omitted in others).
 	ThrottleTimeMs int32
 
 	// Error code of the whole request, for instance
@@ -44,7 +44,7 @@ type ListGroupsResponse struct {
 	// Groups that match, one entry for each.
 	Groups []ListGroupsResponseListedGroup
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ListGroupsResponseListedGroup is an element of ListGroupsResponse.Groups.
@@ -65,16 +65,17 @@ type ListGroupsResponseListedGroup struct {
 	// Name of the state that the group is in, such as Stable, Empty or Dead
 	// (KIP-518).
 	//
-	// Versions 4+ (omitted in others), see kenum.GroupState for named values.
+	// Versions 4+ (silently omitted in others), see kenum.GroupState for named
+	// values.
 	GroupState string
 
 	// Name of the protocol that the group follows, such as classic, consumer,
 	// share or streams (KIP-848).
 	//
-	// Versions 5+ (omitted in others).
+	// Versions 5+ (silently omitted in others).
 	GroupType string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewListGroupsResponse returns a ListGroupsResponse with all fields set to
@@ -117,7 +118,7 @@ func (m *ListGroupsResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ListGroupsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&listGroupsResponseInfo, version, m == nil)
@@ -138,12 +139,14 @@ func NewListGroupsResponseListedGroup() *ListGroupsResponseListedGroup {
 // SetDefaults sets all fields to their defaults.
 func (m *ListGroupsResponseListedGroup) SetDefaults() { *m = ListGroupsResponseListedGroup{} }
 
+// encode appends m to b, and records the first error in e.
 func (m *ListGroupsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 2 {
+	if version <= 2 { // not flexible
 		if version >= 1 {
 			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 		}
 		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+
 		b = codec.AppendClassicLen(b, len(m.Groups))
 		for j, list := 0, m.Groups; j < len(list); j++ {
 			elem := &list[j]
@@ -156,15 +159,19 @@ func (m *ListGroupsResponse) encode(e *codec.Encoder, b []byte, version int16) [
 				return e.InElement(b, "Groups", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = codec.AppendCompactLen(b, len(m.Groups))
 	for j, list := 0, m.Groups; j < len(list); j++ {
 		elem := &list[j]
@@ -181,9 +188,12 @@ func (m *ListGroupsResponse) encode(e *codec.Encoder, b []byte, version int16) [
 			return e.InElement(b, "Groups", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ListGroupsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 3)
 	if version >= 1 {
@@ -192,12 +202,13 @@ func (m *ListGroupsResponse) decode(d *codec.Decoder, b []byte, i int, version i
 		m.ThrottleTimeMs = 0
 	}
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-	n, i := d.ArrayLen(b, i, form, 3, "Groups")
+
+	n, i := d.ArrayLen(b, i, form, 3, "Groups") // 3 is a lower bound on an element's size
 	if n > cap(m.Groups) || m.Groups == nil {
 		m.Groups = make([]ListGroupsResponseListedGroup, n)
 	}
 	m.Groups = m.Groups[:n]
-	if version <= 2 {
+	if version <= 2 { // not flexible
 		for j, list := 0, m.Groups; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.GroupId, "GroupId")
@@ -225,11 +236,12 @@ func (m *ListGroupsResponse) decode(d *codec.Decoder, b []byte, i int, version i
 				elem.GroupType = ""
 			}
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Groups", j)
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

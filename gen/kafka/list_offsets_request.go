@@ -47,10 +47,13 @@ import (
 //	field           versions  wire type
 //	ReplicaId       1+        int32
 //	IsolationLevel  2+        int8
-//	Topics          1+        []ListOffsetsTopic
+//	Topics          1+        []ListOffsetsRequestTopic
 //	TimeoutMs       10+       int32
 type ListOffsetsRequest struct {
 	// Node ID of the follower that sends the request; -1 for clients.
+	//
+	// With the default, 0, the broker counts records that consumers cannot read
+	// yet. Set it to -1.
 	ReplicaId int32
 
 	// Where readable data ends: at the high watermark with 0 (read
@@ -65,17 +68,17 @@ type ListOffsetsRequest struct {
 	// Maximum time in milliseconds to wait for lookups that go to remote
 	// storage (KIP-1075).
 	//
-	// Versions 10+ (omitted in others).
+	// Versions 10+ (silently omitted in others).
 	TimeoutMs int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ListOffsetsRequestTopic is an element of ListOffsetsRequest.Topics.
 //
 //	field       versions  wire type
 //	Name        1+        string
-//	Partitions  1+        []ListOffsetsPartition
+//	Partitions  1+        []ListOffsetsRequestPartition
 type ListOffsetsRequestTopic struct {
 	// Name of the topic that this entry describes.
 	Name string
@@ -83,7 +86,7 @@ type ListOffsetsRequestTopic struct {
 	// Partitions of this topic to look up and what to find in each.
 	Partitions []ListOffsetsRequestPartition
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ListOffsetsRequestPartition is an element of
@@ -103,24 +106,27 @@ type ListOffsetsRequestPartition struct {
 	// Leader epoch that the client has for the partition, compared with the
 	// broker's (KIP-320); -1 skips the check.
 	//
-	// Versions 4+ (omitted in others), default -1.
+	// Versions 4+ (silently omitted in others), default -1.
 	CurrentLeaderEpoch int32
 
 	// Milliseconds since 1970: finds the first record at or after it. Special:
 	// -1 latest, -2 earliest, -3 largest timestamp (7+), -4 earliest local
 	// (8+), -5 last tiered (9+), -6 earliest not yet uploaded (11+).
 	//
+	// The default, 0, silently yields offset -1 if the partition is empty. Set
+	// it to -1 or -2 unless you search by time.
+	//
 	// See kenum.OffsetSpec for named values.
 	Timestamp int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewListOffsetsRequest returns a ListOffsetsRequest with all fields set to
 // their defaults.
 //
 // The caller must still set ReplicaId: clients send -1; with the default 0,
-// the broker ignores IsolationLevel.
+// the broker ignores the isolation level.
 func NewListOffsetsRequest() *ListOffsetsRequest { return new(ListOffsetsRequest) }
 
 var listOffsetsRequestInfo = kwire.Info{
@@ -139,6 +145,10 @@ func (*ListOffsetsRequest) Info() kwire.Info { return listOffsetsRequestInfo }
 
 // SetDefaults sets all fields to their defaults.
 func (m *ListOffsetsRequest) SetDefaults() { *m = ListOffsetsRequest{} }
+
+// NewResponse returns the response to this request: a ListOffsetsResponse with
+// all fields set to their defaults.
+func (*ListOffsetsRequest) NewResponse() *ListOffsetsResponse { return NewListOffsetsResponse() }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ListOffsetsRequest) Encode(dst []byte, version int16) ([]byte, error) {
@@ -160,7 +170,7 @@ func (m *ListOffsetsRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ListOffsetsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 11 {
 		return codec.Unsupported(&listOffsetsRequestInfo, version, m == nil)
@@ -195,19 +205,22 @@ func (m *ListOffsetsRequestPartition) SetDefaults() {
 	}
 }
 
-// listOffsetsRequestSlabs batches the allocations of nested slices.
+// listOffsetsRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type listOffsetsRequestSlabs struct {
 	listOffsetsRequestPartitionList codec.Slab[ListOffsetsRequestPartition]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ListOffsetsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 5 {
+	if version <= 5 { // not flexible
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ReplicaId))
 		if version >= 2 {
 			b = append(b, byte(m.IsolationLevel))
 		} else if m.IsolationLevel != 0 {
 			return e.NotInVersion("IsolationLevel")
 		}
+
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		if e.Failed() {
 			return b
@@ -217,27 +230,34 @@ func (m *ListOffsetsRequest) encode(e *codec.Encoder, b []byte, version int16) [
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.Extend(b, 5)
 	p := b[len(b)-5:]
 	binary.BigEndian.PutUint32(p, uint32(m.ReplicaId))
 	p[4] = byte(m.IsolationLevel)
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
 		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	if version >= 10 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ListOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *listOffsetsRequestSlabs) int {
 	form := codec.FormOf(version >= 6)
 	m.ReplicaId, i = d.Int32(b, i, "ReplicaId")
@@ -246,15 +266,16 @@ func (m *ListOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version i
 	} else {
 		m.IsolationLevel = 0
 	}
-	n, i := d.ArrayLen(b, i, form, 3, "Topics")
+
+	n, i := d.ArrayLen(b, i, form, 3, "Topics") // 3 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[ListOffsetsRequestTopic](n, &slabs.listOffsetsRequestPartitionList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	if version <= 5 {
+	if version <= 5 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 				return d.InElement(i, "Topics", j)
@@ -267,6 +288,7 @@ func (m *ListOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version i
 			}
 		}
 	}
+
 	if version >= 10 {
 		m.TimeoutMs, i = d.Int32(b, i, "TimeoutMs")
 	} else {
@@ -275,8 +297,10 @@ func (m *ListOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version i
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 6.
 func (m *ListOffsetsRequestTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendClassicLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -292,17 +316,20 @@ func (m *ListOffsetsRequestTopic) encodeClassic(e *codec.Encoder, b []byte, vers
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *ListOffsetsRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *listOffsetsRequestSlabs, groups int) int {
+// decodeClassic is for versions before 6.
+func (m *ListOffsetsRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *listOffsetsRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 12, "Partitions")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 12, "Partitions") // 12 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.listOffsetsRequestPartitionList.Make(n, groups, (len(b)-i)/12)
+		m.Partitions = slabs.listOffsetsRequestPartitionList.Make(n, remaining, (len(b)-i)/12)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -312,6 +339,7 @@ func (m *ListOffsetsRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i in
 		}
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(b[i:]))
 		i += 4
+
 		if version >= 4 {
 			if len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "CurrentLeaderEpoch:4"), "Partitions", j)
@@ -321,19 +349,24 @@ func (m *ListOffsetsRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i in
 		} else {
 			elem.CurrentLeaderEpoch = -1
 		}
+
 		if len(b)-i < 8 {
 			return d.InElement(d.ShortRun(b, i, "Timestamp:8"), "Partitions", j)
 		}
 		elem.Timestamp = int64(binary.BigEndian.Uint64(b[i:]))
 		i += 8
+
 		codec.DropTags(&elem.UnknownTags)
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 6 and later.
 func (m *ListOffsetsRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -345,20 +378,24 @@ func (m *ListOffsetsRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, ver
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint32(p[4:], uint32(elem.CurrentLeaderEpoch))
 		binary.BigEndian.PutUint64(p[8:], uint64(elem.Timestamp))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ListOffsetsRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *listOffsetsRequestSlabs, groups int) int {
+// decodeFlexible is for version 6 and later.
+func (m *ListOffsetsRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *listOffsetsRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 17, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 17, "Partitions") // 17 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.listOffsetsRequestPartitionList.Make(n, groups, (len(b)-i)/17)
+		m.Partitions = slabs.listOffsetsRequestPartitionList.Make(n, remaining, (len(b)-i)/17)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -371,11 +408,13 @@ func (m *ListOffsetsRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i i
 		elem.CurrentLeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
 		elem.Timestamp = int64(binary.BigEndian.Uint64(p[8:]))
 		i += 16
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -37,18 +37,18 @@ import (
 //
 //	field           versions  wire type
 //	ThrottleTimeMs  2+        int32
-//	Topics          1+        []ListOffsetsTopicResponse
+//	Topics          1+        []ListOffsetsResponseTopicResponse
 type ListOffsetsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
 	//
-	// Versions 2+ (omitted in others).
+	// Versions 2+ (silently omitted in others).
 	ThrottleTimeMs int32
 
 	// Offsets found, grouped by topic.
 	Topics []ListOffsetsResponseTopicResponse
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ListOffsetsResponseTopicResponse is an element of
@@ -56,7 +56,7 @@ type ListOffsetsResponse struct {
 //
 //	field       versions  wire type
 //	Name        1+        string
-//	Partitions  1+        []ListOffsetsPartitionResponse
+//	Partitions  1+        []ListOffsetsResponsePartitionResponse
 type ListOffsetsResponseTopicResponse struct {
 	// Name of the topic that this entry describes.
 	Name string
@@ -64,7 +64,7 @@ type ListOffsetsResponseTopicResponse struct {
 	// Offsets found in each partition of this topic.
 	Partitions []ListOffsetsResponsePartitionResponse
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ListOffsetsResponsePartitionResponse is an element of
@@ -104,7 +104,7 @@ type ListOffsetsResponsePartitionResponse struct {
 	// Versions 4+, default -1.
 	LeaderEpoch int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewListOffsetsResponse returns a ListOffsetsResponse with all fields set to
@@ -147,7 +147,7 @@ func (m *ListOffsetsResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ListOffsetsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 11 {
 		return codec.Unsupported(&listOffsetsResponseInfo, version, m == nil)
@@ -186,37 +186,47 @@ func (m *ListOffsetsResponsePartitionResponse) SetDefaults() {
 	}
 }
 
-// listOffsetsResponseSlabs batches the allocations of nested slices.
+// listOffsetsResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type listOffsetsResponseSlabs struct {
 	listOffsetsResponsePartitionResponseList codec.Slab[ListOffsetsResponsePartitionResponse]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ListOffsetsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 5 {
+	if version <= 5 { // not flexible
 		if version >= 2 {
 			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 		}
+
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
 		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ListOffsetsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *listOffsetsResponseSlabs) int {
 	form := codec.FormOf(version >= 6)
 	if version >= 2 {
@@ -224,15 +234,16 @@ func (m *ListOffsetsResponse) decode(d *codec.Decoder, b []byte, i int, version 
 	} else {
 		m.ThrottleTimeMs = 0
 	}
-	n, i := d.ArrayLen(b, i, form, 3, "Topics")
+
+	n, i := d.ArrayLen(b, i, form, 3, "Topics") // 3 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[ListOffsetsResponseTopicResponse](n, &slabs.listOffsetsResponsePartitionResponseList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	if version <= 5 {
+	if version <= 5 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 				return d.InElement(i, "Topics", j)
@@ -245,11 +256,14 @@ func (m *ListOffsetsResponse) decode(d *codec.Decoder, b []byte, i int, version 
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 6.
 func (m *ListOffsetsResponseTopicResponse) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendClassicLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -262,6 +276,7 @@ func (m *ListOffsetsResponseTopicResponse) encodeClassic(e *codec.Encoder, b []b
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
 		binary.BigEndian.PutUint64(p[6:], uint64(elem.Timestamp))
 		binary.BigEndian.PutUint64(p[14:], uint64(elem.Offset))
+
 		if version >= 4 {
 			b = binary.BigEndian.AppendUint32(b, uint32(elem.LeaderEpoch))
 		} else if elem.LeaderEpoch != -1 {
@@ -271,17 +286,20 @@ func (m *ListOffsetsResponseTopicResponse) encodeClassic(e *codec.Encoder, b []b
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *ListOffsetsResponseTopicResponse) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *listOffsetsResponseSlabs, groups int) int {
+// decodeClassic is for versions before 6.
+func (m *ListOffsetsResponseTopicResponse) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *listOffsetsResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 22, "Partitions")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 22, "Partitions") // 22 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.listOffsetsResponsePartitionResponseList.Make(n, groups, (len(b)-i)/22)
+		m.Partitions = slabs.listOffsetsResponsePartitionResponseList.Make(n, remaining, (len(b)-i)/22)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -295,6 +313,7 @@ func (m *ListOffsetsResponseTopicResponse) decodeClassic(d *codec.Decoder, b []b
 		elem.Timestamp = int64(binary.BigEndian.Uint64(p[6:]))
 		elem.Offset = int64(binary.BigEndian.Uint64(p[14:]))
 		i += 22
+
 		if version >= 4 {
 			if len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "LeaderEpoch:4"), "Partitions", j)
@@ -304,14 +323,18 @@ func (m *ListOffsetsResponseTopicResponse) decodeClassic(d *codec.Decoder, b []b
 		} else {
 			elem.LeaderEpoch = -1
 		}
+
 		codec.DropTags(&elem.UnknownTags)
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 6 and later.
 func (m *ListOffsetsResponseTopicResponse) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -325,20 +348,24 @@ func (m *ListOffsetsResponseTopicResponse) encodeFlexible(e *codec.Encoder, b []
 		binary.BigEndian.PutUint64(p[6:], uint64(elem.Timestamp))
 		binary.BigEndian.PutUint64(p[14:], uint64(elem.Offset))
 		binary.BigEndian.PutUint32(p[22:], uint32(elem.LeaderEpoch))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ListOffsetsResponseTopicResponse) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *listOffsetsResponseSlabs, groups int) int {
+// decodeFlexible is for version 6 and later.
+func (m *ListOffsetsResponseTopicResponse) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *listOffsetsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 27, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 27, "Partitions") // 27 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.listOffsetsResponsePartitionResponseList.Make(n, groups, (len(b)-i)/27)
+		m.Partitions = slabs.listOffsetsResponsePartitionResponseList.Make(n, remaining, (len(b)-i)/27)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -353,11 +380,13 @@ func (m *ListOffsetsResponseTopicResponse) decodeFlexible(d *codec.Decoder, b []
 		elem.Offset = int64(binary.BigEndian.Uint64(p[14:]))
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[22:]))
 		i += 26
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

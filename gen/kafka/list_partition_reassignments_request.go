@@ -20,7 +20,7 @@ import (
 //
 //	field      versions  wire type
 //	TimeoutMs  0+        int32
-//	Topics     0+        []ListPartitionReassignmentsTopics, nullable
+//	Topics     0+        []ListPartitionReassignmentsRequestTopics, nullable
 type ListPartitionReassignmentsRequest struct {
 	// How long the cluster may take to respond, in milliseconds; one minute by
 	// default. Kafka 4.4 ignores it.
@@ -34,7 +34,7 @@ type ListPartitionReassignmentsRequest struct {
 	// Can be null, default null.
 	Topics []ListPartitionReassignmentsRequestTopics
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ListPartitionReassignmentsRequestTopics is an element of
@@ -51,7 +51,7 @@ type ListPartitionReassignmentsRequestTopics struct {
 	// reassignment.
 	PartitionIndexes []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewListPartitionReassignmentsRequest returns a
@@ -85,6 +85,12 @@ func (m *ListPartitionReassignmentsRequest) SetDefaults() {
 	}
 }
 
+// NewResponse returns the response to this request: a
+// ListPartitionReassignmentsResponse with all fields set to their defaults.
+func (*ListPartitionReassignmentsRequest) NewResponse() *ListPartitionReassignmentsResponse {
+	return NewListPartitionReassignmentsResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ListPartitionReassignmentsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -105,7 +111,7 @@ func (m *ListPartitionReassignmentsRequest) Decode(src []byte, version int16) er
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ListPartitionReassignmentsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&listPartitionReassignmentsRequestInfo, version, m == nil)
@@ -130,13 +136,16 @@ func (m *ListPartitionReassignmentsRequestTopics) SetDefaults() {
 	*m = ListPartitionReassignmentsRequestTopics{}
 }
 
-// listPartitionReassignmentsRequestSlabs batches the allocations of nested slices.
+// listPartitionReassignmentsRequestSlabs batches the allocations of nested
+// slices. See [codec.Slab].
 type listPartitionReassignmentsRequestSlabs struct {
 	int32s codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ListPartitionReassignmentsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
+
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.Topics))
 	for j, list := 0, m.Topics; j < len(list); j++ {
 		elem := &list[j]
@@ -147,12 +156,16 @@ func (m *ListPartitionReassignmentsRequest) encode(e *codec.Encoder, b []byte, v
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ListPartitionReassignmentsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *listPartitionReassignmentsRequestSlabs) int {
 	m.TimeoutMs, i = d.Int32(b, i, "TimeoutMs")
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "Topics") // 3 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n < 0 {
 		m.Topics = nil
@@ -160,7 +173,7 @@ func (m *ListPartitionReassignmentsRequest) decode(d *codec.Decoder, b []byte, i
 		if n > cap(m.Topics) || m.Topics == nil {
 			m.Topics = make([]ListPartitionReassignmentsRequestTopics, n)
 		} else if n > len(m.Topics) {
-			clear(m.Topics[len(m.Topics):n])
+			clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.Topics = m.Topics[:n]
 	}
@@ -169,10 +182,11 @@ func (m *ListPartitionReassignmentsRequest) decode(d *codec.Decoder, b []byte, i
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		i = d.CompactInt32s(b, i, &elem.PartitionIndexes, &slabs.int32s, len(m.Topics)-j, "PartitionIndexes")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

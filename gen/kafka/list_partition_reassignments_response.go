@@ -23,7 +23,7 @@ import (
 //	ThrottleTimeMs  0+        int32
 //	ErrorCode       0+        int16
 //	ErrorMessage    0+        string, nullable
-//	Topics          0+        []OngoingTopicReassignment
+//	Topics          0+        []ListPartitionReassignmentsResponseOngoingTopicReassignment
 type ListPartitionReassignmentsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -41,7 +41,7 @@ type ListPartitionReassignmentsResponse struct {
 	// Topics with at least one partition that is being reassigned.
 	Topics []ListPartitionReassignmentsResponseOngoingTopicReassignment
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ListPartitionReassignmentsResponseOngoingTopicReassignment is an element of
@@ -49,7 +49,7 @@ type ListPartitionReassignmentsResponse struct {
 //
 //	field       versions  wire type
 //	Name        0+        string
-//	Partitions  0+        []OngoingPartitionReassignment
+//	Partitions  0+        []ListPartitionReassignmentsResponseOngoingPartitionReassignment
 type ListPartitionReassignmentsResponseOngoingTopicReassignment struct {
 	// Name of the topic that this entry describes.
 	Name string
@@ -57,7 +57,7 @@ type ListPartitionReassignmentsResponseOngoingTopicReassignment struct {
 	// Partitions of this topic that are being reassigned.
 	Partitions []ListPartitionReassignmentsResponseOngoingPartitionReassignment
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ListPartitionReassignmentsResponseOngoingPartitionReassignment is an element
@@ -83,7 +83,7 @@ type ListPartitionReassignmentsResponseOngoingPartitionReassignment struct {
 	// caught up.
 	RemovingReplicas []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewListPartitionReassignmentsResponse returns a
@@ -136,7 +136,7 @@ func (m *ListPartitionReassignmentsResponse) Decode(src []byte, version int16) e
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ListPartitionReassignmentsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&listPartitionReassignmentsResponseInfo, version, m == nil)
@@ -173,18 +173,22 @@ func (m *ListPartitionReassignmentsResponseOngoingPartitionReassignment) SetDefa
 	*m = ListPartitionReassignmentsResponseOngoingPartitionReassignment{}
 }
 
-// listPartitionReassignmentsResponseSlabs batches the allocations of nested slices.
+// listPartitionReassignmentsResponseSlabs batches the allocations of nested
+// slices. See [codec.Slab].
 type listPartitionReassignmentsResponseSlabs struct {
 	int32s                                                             codec.Slab[int32]
 	listPartitionReassignmentsResponseOngoingPartitionReassignmentList codec.Slab[ListPartitionReassignmentsResponseOngoingPartitionReassignment]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ListPartitionReassignmentsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -194,19 +198,23 @@ func (m *ListPartitionReassignmentsResponse) encode(e *codec.Encoder, b []byte, 
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ListPartitionReassignmentsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *listPartitionReassignmentsResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[ListPartitionReassignmentsResponseOngoingTopicReassignment](n, &slabs.listPartitionReassignmentsResponseOngoingPartitionReassignmentList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -214,11 +222,13 @@ func (m *ListPartitionReassignmentsResponse) decode(d *codec.Decoder, b []byte, 
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *ListPartitionReassignmentsResponseOngoingTopicReassignment) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -230,24 +240,26 @@ func (m *ListPartitionReassignmentsResponseOngoingTopicReassignment) encode(e *c
 		b = codec.AppendCompactInt32s(b, elem.AddingReplicas)
 		b = codec.AppendCompactInt32s(b, elem.RemovingReplicas)
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ListPartitionReassignmentsResponseOngoingTopicReassignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *listPartitionReassignmentsResponseSlabs, groups int) int {
+func (m *ListPartitionReassignmentsResponseOngoingTopicReassignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *listPartitionReassignmentsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions") // 8 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.listPartitionReassignmentsResponseOngoingPartitionReassignmentList.Make(n, groups, (len(b)-i)/8)
+		m.Partitions = slabs.listPartitionReassignmentsResponseOngoingPartitionReassignmentList.Make(n, remaining, (len(b)-i)/8)
 	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n])
+		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 4 {
@@ -255,14 +267,16 @@ func (m *ListPartitionReassignmentsResponseOngoingTopicReassignment) decode(d *c
 		}
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(b[i:]))
 		i += 4
+
 		i = d.CompactInt32s(b, i, &elem.Replicas, &slabs.int32s, 3*(partitionsLeft-j), "Replicas")
 		i = d.CompactInt32s(b, i, &elem.AddingReplicas, &slabs.int32s, 3*(partitionsLeft-j), "AddingReplicas")
 		i = d.CompactInt32s(b, i, &elem.RemovingReplicas, &slabs.int32s, 3*(partitionsLeft-j), "RemovingReplicas")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

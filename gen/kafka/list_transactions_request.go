@@ -50,7 +50,7 @@ type ListTransactionsRequest struct {
 	// Versions 2+, can be null, default null.
 	TransactionalIdPattern kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewListTransactionsRequest returns a ListTransactionsRequest with all fields
@@ -82,6 +82,12 @@ func (m *ListTransactionsRequest) SetDefaults() {
 	}
 }
 
+// NewResponse returns the response to this request: a ListTransactionsResponse
+// with all fields set to their defaults.
+func (*ListTransactionsRequest) NewResponse() *ListTransactionsResponse {
+	return NewListTransactionsResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ListTransactionsRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 2 {
@@ -102,7 +108,7 @@ func (m *ListTransactionsRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ListTransactionsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&listTransactionsRequestInfo, version, m == nil)
@@ -114,6 +120,7 @@ func (m *ListTransactionsRequest) DecodeWith(src []byte, version int16, flags kw
 	return d.End(src, i, &listTransactionsRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ListTransactionsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.Strings(b, codec.Compact, m.StateFilters, "StateFilters")
 	b = codec.AppendInts(b, codec.Compact, m.ProducerIdFilters)
@@ -130,6 +137,8 @@ func (m *ListTransactionsRequest) encode(e *codec.Encoder, b []byte, version int
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ListTransactionsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.Strings(b, i, codec.Compact, &m.StateFilters, nil, 1, "StateFilters")
 	i = codec.Ints(d, b, i, codec.Compact, &m.ProducerIdFilters, nil, 1, "ProducerIdFilters")

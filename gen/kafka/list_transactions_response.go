@@ -25,7 +25,7 @@ import (
 //	ThrottleTimeMs       0+        int32
 //	ErrorCode            0+        int16
 //	UnknownStateFilters  0+        []string
-//	TransactionStates    0+        []TransactionState
+//	TransactionStates    0+        []ListTransactionsResponseTransactionState
 type ListTransactionsResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -41,7 +41,7 @@ type ListTransactionsResponse struct {
 	// Transactional IDs that match, each with the state it is in.
 	TransactionStates []ListTransactionsResponseTransactionState
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ListTransactionsResponseTransactionState is an element of
@@ -64,7 +64,7 @@ type ListTransactionsResponseTransactionState struct {
 	// See kenum.TransactionState for named values.
 	TransactionState string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewListTransactionsResponse returns a ListTransactionsResponse with all
@@ -107,7 +107,7 @@ func (m *ListTransactionsResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ListTransactionsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&listTransactionsResponseInfo, version, m == nil)
@@ -131,12 +131,15 @@ func (m *ListTransactionsResponseTransactionState) SetDefaults() {
 	*m = ListTransactionsResponseTransactionState{}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ListTransactionsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = e.Strings(b, codec.Compact, m.UnknownStateFilters, "UnknownStateFilters")
+
 	b = codec.AppendCompactLen(b, len(m.TransactionStates))
 	if e.Failed() {
 		return b
@@ -151,14 +154,18 @@ func (m *ListTransactionsResponse) encode(e *codec.Encoder, b []byte, version in
 			return e.InElement(b, "TransactionStates", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ListTransactionsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.Strings(b, i, codec.Compact, &m.UnknownStateFilters, nil, 1, "UnknownStateFilters")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 11, "TransactionStates")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 11, "TransactionStates") // 11 is a lower bound on an element's size
 	if n > cap(m.TransactionStates) || m.TransactionStates == nil {
 		m.TransactionStates = make([]ListTransactionsResponseTransactionState, n)
 	}
@@ -166,17 +173,20 @@ func (m *ListTransactionsResponse) decode(d *codec.Decoder, b []byte, i int, ver
 	for j, list := 0, m.TransactionStates; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.TransactionalId, "TransactionalId")
+
 		if i < 0 || len(b)-i < 8 {
 			return d.InElement(d.ShortRun(b, i, "ProducerId:8"), "TransactionStates", j)
 		}
 		elem.ProducerId = int64(binary.BigEndian.Uint64(b[i:]))
 		i += 8
+
 		i = d.CompactString(b, i, &elem.TransactionState, "TransactionState")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "TransactionStates", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

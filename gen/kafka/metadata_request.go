@@ -50,11 +50,15 @@ type MetadataRequest struct {
 	// Requested topics. Null means all topics; an empty list means none, except
 	// in version 0, where it means all.
 	//
+	// Replace the default with the elements that you need, or with nil.
+	//
 	// Can be null in versions 1+, default empty.
 	Topics []MetadataRequestTopic
 
 	// Whether the broker may create requested topics that do not exist. It does
 	// so only if auto.create.topics.enable is set as well.
+	//
+	// With the default, a misspelled name can become a topic. Set it to false.
 	//
 	// Versions 4+, default true.
 	AllowAutoTopicCreation bool
@@ -70,7 +74,7 @@ type MetadataRequest struct {
 	// Versions 8+.
 	IncludeTopicAuthorizedOperations bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // MetadataRequestTopic is an element of MetadataRequest.Topics.
@@ -85,7 +89,7 @@ type MetadataRequestTopic struct {
 	// UUID of the requested topic, since version 12; zero when Name identifies
 	// it (KIP-516).
 	//
-	// Versions 10+ (omitted in others).
+	// Versions 10+ (silently omitted in others).
 	TopicId kwire.UUID
 
 	// Name of the requested topic; null when TopicId identifies it, which is
@@ -94,7 +98,7 @@ type MetadataRequestTopic struct {
 	// Can be null in versions 10+, default "".
 	Name kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewMetadataRequest returns a MetadataRequest with all fields set to their
@@ -130,6 +134,10 @@ func (m *MetadataRequest) SetDefaults() {
 	}
 }
 
+// NewResponse returns the response to this request: a MetadataResponse with
+// all fields set to their defaults.
+func (*MetadataRequest) NewResponse() *MetadataResponse { return NewMetadataResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *MetadataRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 13 {
@@ -150,7 +158,7 @@ func (m *MetadataRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *MetadataRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 13 {
 		return codec.Unsupported(&metadataRequestInfo, version, m == nil)
@@ -177,8 +185,9 @@ func (m *MetadataRequestTopic) SetDefaults() {
 	}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *MetadataRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 8 {
+	if version <= 8 { // not flexible
 		e.Null(version == 0 && m.Topics == nil, "Topics")
 		b = codec.AppendClassicLen(b, codec.NullableLen(m.Topics))
 		if e.Failed() {
@@ -197,11 +206,13 @@ func (m *MetadataRequest) encode(e *codec.Encoder, b []byte, version int16) []by
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		if version >= 4 {
 			b = append(b, codec.BoolByte(m.AllowAutoTopicCreation))
 		} else if !m.AllowAutoTopicCreation {
 			return e.NotInVersionWithDefault("AllowAutoTopicCreation", "true")
 		}
+
 		if version >= 8 {
 			b = codec.Extend(b, 2)
 			p := b[len(b)-2:]
@@ -215,11 +226,14 @@ func (m *MetadataRequest) encode(e *codec.Encoder, b []byte, version int16) []by
 				return e.NotInVersion("IncludeTopicAuthorizedOperations")
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.Topics))
 	for j, list := 0, m.Topics; j < len(list); j++ {
 		elem := &list[j]
@@ -237,6 +251,7 @@ func (m *MetadataRequest) encode(e *codec.Encoder, b []byte, version int16) []by
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	b = append(b, codec.BoolByte(m.AllowAutoTopicCreation))
 	if version <= 10 {
 		b = append(b, codec.BoolByte(m.IncludeClusterAuthorizedOperations))
@@ -247,9 +262,11 @@ func (m *MetadataRequest) encode(e *codec.Encoder, b []byte, version int16) []by
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *MetadataRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 9)
-	n, i := d.ArrayLen(b, i, form|codec.Nullable, 2, "Topics")
+	n, i := d.ArrayLen(b, i, form|codec.Nullable, 2, "Topics") // 2 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n < 0 && version == 0 {
 		return d.NullAt(i, codec.NullWidth(form), "Topics")
@@ -262,7 +279,7 @@ func (m *MetadataRequest) decode(d *codec.Decoder, b []byte, i int, version int1
 		}
 		m.Topics = m.Topics[:n]
 	}
-	if version <= 8 {
+	if version <= 8 { // not flexible
 		for j, list := 0, m.Topics; j < len(list); j++ {
 			elem := &list[j]
 			elem.TopicId = kwire.UUID{}
@@ -282,19 +299,22 @@ func (m *MetadataRequest) decode(d *codec.Decoder, b []byte, i int, version int1
 				}
 				elem.TopicId = kwire.UUID(b[i:])
 				i += 16
+
 				i = d.CompactNullString(b, i, &elem.Name, "Name")
 			} else {
 				elem.TopicId = kwire.UUID{}
 				elem.Name.Valid = true
 				i = d.CompactString(b, i, &elem.Name.Value, "Name")
 			}
+
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Topics", j)
 			}
 		}
 	}
+
 	if version >= 4 {
 		m.AllowAutoTopicCreation, i = d.Bool(b, i, "AllowAutoTopicCreation")
 	} else {

@@ -63,7 +63,7 @@ type MetadataResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
 	//
-	// Versions 3+ (omitted in others).
+	// Versions 3+ (silently omitted in others).
 	ThrottleTimeMs int32
 
 	// Live brokers of the cluster, each with its address for the listener that
@@ -73,13 +73,13 @@ type MetadataResponse struct {
 	// ID of the cluster that the broker is part of (KIP-78); null when the
 	// broker does not know it yet.
 	//
-	// Versions 2+ (omitted in others), can be null, default null.
+	// Versions 2+ (silently omitted in others), can be null, default null.
 	ClusterId kwire.NullString
 
 	// Node ID of the broker to send controller requests to, in KRaft mode any
 	// live broker; -1 when there is none.
 	//
-	// Versions 1+ (omitted in others), default -1.
+	// Versions 1+ (silently omitted in others), default -1.
 	ControllerId int32
 
 	// Metadata of the requested topics, one entry per topic.
@@ -95,10 +95,10 @@ type MetadataResponse struct {
 	// REBOOTSTRAP_REQUIRED sends the client back to its bootstrap servers
 	// (KIP-1102).
 	//
-	// Versions 13+ (omitted in others).
+	// Versions 13+ (silently omitted in others).
 	ErrorCode kerror.Code
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // MetadataResponseBroker is an element of MetadataResponse.Brokers.
@@ -123,10 +123,10 @@ type MetadataResponseBroker struct {
 	// Rack or availability zone of the node (broker.rack); null when it has
 	// none.
 	//
-	// Versions 1+ (omitted in others), can be null, default null.
+	// Versions 1+ (silently omitted in others), can be null, default null.
 	Rack kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // MetadataResponseTopic is an element of MetadataResponse.Topics.
@@ -156,13 +156,13 @@ type MetadataResponseTopic struct {
 	// UUID of the topic (KIP-516); zero only with an error, when the topic was
 	// requested by a name that is unknown or that the client may not describe.
 	//
-	// Versions 10+ (omitted in others).
+	// Versions 10+ (silently omitted in others).
 	TopicId kwire.UUID
 
 	// True for topics that Kafka keeps for its own use, such as
 	// __consumer_offsets.
 	//
-	// Versions 1+ (omitted in others).
+	// Versions 1+ (silently omitted in others).
 	IsInternal bool
 
 	// State of the topic's partitions; an empty list when the topic has an
@@ -175,7 +175,7 @@ type MetadataResponseTopic struct {
 	// Versions 8+, default -2147483648.
 	TopicAuthorizedOperations int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // MetadataResponsePartition is an element of MetadataResponseTopic.Partitions.
@@ -206,7 +206,7 @@ type MetadataResponsePartition struct {
 	// Epoch of that leadership, raised at every change of leader (KIP-320); -1
 	// when it is unknown.
 	//
-	// Versions 7+ (omitted in others), default -1.
+	// Versions 7+ (silently omitted in others), default -1.
 	LeaderEpoch int32
 
 	// Node IDs of all brokers that are assigned a replica, preferred leader
@@ -220,10 +220,10 @@ type MetadataResponsePartition struct {
 	// Node IDs of the replicas that are not available, because the broker is
 	// down or its log directory has failed (KIP-112).
 	//
-	// Versions 5+ (omitted in others).
+	// Versions 5+ (silently omitted in others).
 	OfflineReplicas []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewMetadataResponse returns a MetadataResponse with all fields set to their
@@ -255,6 +255,28 @@ func (m *MetadataResponse) SetDefaults() {
 	}
 }
 
+// FindBroker returns the first element of Brokers with the given key, or nil
+// if there is none. It uses linear search.
+func (m *MetadataResponse) FindBroker(nodeId int32) *MetadataResponseBroker {
+	for i := range m.Brokers {
+		if e := &m.Brokers[i]; e.NodeId == nodeId {
+			return e
+		}
+	}
+	return nil
+}
+
+// FindTopic returns the first element of Topics with the given key, or nil if
+// there is none. It uses linear search.
+func (m *MetadataResponse) FindTopic(name string) *MetadataResponseTopic {
+	for i := range m.Topics {
+		if e := &m.Topics[i]; e.Name.Valid && e.Name.Value == name {
+			return e
+		}
+	}
+	return nil
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *MetadataResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 13 {
@@ -275,7 +297,7 @@ func (m *MetadataResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *MetadataResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 13 {
 		return codec.Unsupported(&metadataResponseInfo, version, m == nil)
@@ -326,17 +348,20 @@ func (m *MetadataResponsePartition) SetDefaults() {
 	}
 }
 
-// metadataResponseSlabs batches the allocations of nested slices.
+// metadataResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type metadataResponseSlabs struct {
 	int32s                        codec.Slab[int32]
 	metadataResponsePartitionList codec.Slab[MetadataResponsePartition]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *MetadataResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 8 {
+	if version <= 8 { // not flexible
 		if version >= 3 {
 			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 		}
+
 		b = codec.AppendClassicLen(b, len(m.Brokers))
 		for j, list := 0, m.Brokers; j < len(list); j++ {
 			elem := &list[j]
@@ -353,12 +378,14 @@ func (m *MetadataResponse) encode(e *codec.Encoder, b []byte, version int16) []b
 				return e.InElement(b, "Brokers", j)
 			}
 		}
+
 		if version >= 2 {
 			b = e.ClassicNullString(b, m.ClusterId, "ClusterId")
 		}
 		if version >= 1 {
 			b = binary.BigEndian.AppendUint32(b, uint32(m.ControllerId))
 		}
+
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		if e.Failed() {
 			return b
@@ -368,6 +395,7 @@ func (m *MetadataResponse) encode(e *codec.Encoder, b []byte, version int16) []b
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		if version >= 8 {
 			b = binary.BigEndian.AppendUint32(b, uint32(m.ClusterAuthorizedOperations))
 		} else if m.ClusterAuthorizedOperations != -2147483648 {
@@ -378,7 +406,10 @@ func (m *MetadataResponse) encode(e *codec.Encoder, b []byte, version int16) []b
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.Brokers))
 	for j, list := 0, m.Brokers; j < len(list); j++ {
 		elem := &list[j]
@@ -391,8 +422,10 @@ func (m *MetadataResponse) encode(e *codec.Encoder, b []byte, version int16) []b
 			return e.InElement(b, "Brokers", j)
 		}
 	}
+
 	b = e.CompactNullString(b, m.ClusterId, "ClusterId")
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ControllerId))
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -402,6 +435,7 @@ func (m *MetadataResponse) encode(e *codec.Encoder, b []byte, version int16) []b
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	if version <= 10 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ClusterAuthorizedOperations))
 	} else if m.ClusterAuthorizedOperations != -2147483648 {
@@ -413,6 +447,8 @@ func (m *MetadataResponse) encode(e *codec.Encoder, b []byte, version int16) []b
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *MetadataResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *metadataResponseSlabs) int {
 	form := codec.FormOf(version >= 9)
 	if version >= 3 {
@@ -420,12 +456,13 @@ func (m *MetadataResponse) decode(d *codec.Decoder, b []byte, i int, version int
 	} else {
 		m.ThrottleTimeMs = 0
 	}
-	n, i := d.ArrayLen(b, i, form, 10, "Brokers")
+
+	n, i := d.ArrayLen(b, i, form, 10, "Brokers") // 10 is a lower bound on an element's size
 	if n > cap(m.Brokers) || m.Brokers == nil {
 		m.Brokers = make([]MetadataResponseBroker, n)
 	}
 	m.Brokers = m.Brokers[:n]
-	if version <= 8 {
+	if version <= 8 { // not flexible
 		for j, list := 0, m.Brokers; j < len(list); j++ {
 			elem := &list[j]
 			if len(b)-i < 4 {
@@ -433,12 +470,15 @@ func (m *MetadataResponse) decode(d *codec.Decoder, b []byte, i int, version int
 			}
 			elem.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
 			i += 4
+
 			i = d.ClassicString(b, i, &elem.Host, "Host")
+
 			if i < 0 || len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "Port:4"), "Brokers", j)
 			}
 			elem.Port = int32(binary.BigEndian.Uint32(b[i:]))
 			i += 4
+
 			if version >= 1 {
 				i = d.ClassicNullString(b, i, &elem.Rack, "Rack")
 			} else {
@@ -457,20 +497,24 @@ func (m *MetadataResponse) decode(d *codec.Decoder, b []byte, i int, version int
 			}
 			elem.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
 			i += 4
+
 			i = d.CompactString(b, i, &elem.Host, "Host")
+
 			if i < 0 || len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "Port:4"), "Brokers", j)
 			}
 			elem.Port = int32(binary.BigEndian.Uint32(b[i:]))
 			i += 4
+
 			i = d.CompactNullString(b, i, &elem.Rack, "Rack")
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Brokers", j)
 			}
 		}
 	}
+
 	if version >= 2 {
 		i = d.NullString(b, i, form, &m.ClusterId, "ClusterId")
 	} else {
@@ -481,15 +525,16 @@ func (m *MetadataResponse) decode(d *codec.Decoder, b []byte, i int, version int
 	} else {
 		m.ControllerId = -1
 	}
-	n, i = d.ArrayLen(b, i, form, 8, "Topics")
+
+	n, i = d.ArrayLen(b, i, form, 8, "Topics") // 8 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[MetadataResponseTopic](n, &slabs.metadataResponsePartitionList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	if version <= 8 {
+	if version <= 8 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 				return d.InElement(i, "Topics", j)
@@ -502,6 +547,7 @@ func (m *MetadataResponse) decode(d *codec.Decoder, b []byte, i int, version int
 			}
 		}
 	}
+
 	if version >= 8 && version <= 10 {
 		m.ClusterAuthorizedOperations, i = d.Int32(b, i, "ClusterAuthorizedOperations")
 	} else {
@@ -515,6 +561,7 @@ func (m *MetadataResponse) decode(d *codec.Decoder, b []byte, i int, version int
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 9.
 func (m *MetadataResponseTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	if !m.Name.Valid {
@@ -524,6 +571,7 @@ func (m *MetadataResponseTopic) encodeClassic(e *codec.Encoder, b []byte, versio
 	if version >= 1 {
 		b = append(b, codec.BoolByte(m.IsInternal))
 	}
+
 	b = codec.AppendClassicLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -535,6 +583,7 @@ func (m *MetadataResponseTopic) encodeClassic(e *codec.Encoder, b []byte, versio
 		binary.BigEndian.PutUint16(p, uint16(elem.ErrorCode))
 		binary.BigEndian.PutUint32(p[2:], uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderId))
+
 		if version >= 7 {
 			b = binary.BigEndian.AppendUint32(b, uint32(elem.LeaderEpoch))
 		}
@@ -547,6 +596,7 @@ func (m *MetadataResponseTopic) encodeClassic(e *codec.Encoder, b []byte, versio
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
+
 	if version >= 8 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.TopicAuthorizedOperations))
 	} else if m.TopicAuthorizedOperations != -2147483648 {
@@ -558,15 +608,18 @@ func (m *MetadataResponseTopic) encodeClassic(e *codec.Encoder, b []byte, versio
 	return b
 }
 
-func (m *MetadataResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *metadataResponseSlabs, groups int) int {
+// decodeClassic is for versions before 9.
+func (m *MetadataResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *metadataResponseSlabs, remaining int) int {
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 	i += 2
+
 	m.Name.Valid = true
 	i = d.ClassicString(b, i, &m.Name.Value, "Name")
 	m.TopicId = kwire.UUID{}
+
 	if version >= 1 {
 		if i < 0 || len(b)-i < 1 {
 			return d.ShortRun(b, i, "IsInternal:1")
@@ -576,14 +629,15 @@ func (m *MetadataResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int,
 	} else {
 		m.IsInternal = false
 	}
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 18, "Partitions")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 18, "Partitions") // 18 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.metadataResponsePartitionList.Make(n, groups, (len(b)-i)/18)
+		m.Partitions = slabs.metadataResponsePartitionList.Make(n, remaining, (len(b)-i)/18)
 	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n])
+		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 10 {
@@ -594,6 +648,7 @@ func (m *MetadataResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int,
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p[2:]))
 		elem.LeaderId = int32(binary.BigEndian.Uint32(p[6:]))
 		i += 10
+
 		if version >= 7 {
 			if len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "LeaderEpoch:4"), "Partitions", j)
@@ -603,6 +658,7 @@ func (m *MetadataResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int,
 		} else {
 			elem.LeaderEpoch = -1
 		}
+
 		i = d.ClassicInt32s(b, i, &elem.ReplicaNodes, &slabs.int32s, 3*(partitionsLeft-j), "ReplicaNodes")
 		i = d.ClassicInt32s(b, i, &elem.IsrNodes, &slabs.int32s, 3*(partitionsLeft-j), "IsrNodes")
 		if version >= 5 {
@@ -615,6 +671,7 @@ func (m *MetadataResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int,
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	if version >= 8 {
 		if i < 0 || len(b)-i < 4 {
 			return d.ShortRun(b, i, "TopicAuthorizedOperations:4")
@@ -624,10 +681,12 @@ func (m *MetadataResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int,
 	} else {
 		m.TopicAuthorizedOperations = -2147483648
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 9 and later.
 func (m *MetadataResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	if version <= 11 {
@@ -642,6 +701,7 @@ func (m *MetadataResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, versi
 		b = append(b, m.TopicId[:]...)
 	}
 	b = append(b, codec.BoolByte(m.IsInternal))
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -654,31 +714,36 @@ func (m *MetadataResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, versi
 		binary.BigEndian.PutUint32(p[2:], uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderId))
 		binary.BigEndian.PutUint32(p[10:], uint32(elem.LeaderEpoch))
+
 		b = codec.AppendCompactInt32s(b, elem.ReplicaNodes)
 		b = codec.AppendCompactInt32s(b, elem.IsrNodes)
 		b = codec.AppendCompactInt32s(b, elem.OfflineReplicas)
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	b = binary.BigEndian.AppendUint32(b, uint32(m.TopicAuthorizedOperations))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *MetadataResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *metadataResponseSlabs, groups int) int {
+// decodeFlexible is for version 9 and later.
+func (m *MetadataResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *metadataResponseSlabs, remaining int) int {
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 	i += 2
+
 	if version <= 11 {
 		m.Name.Valid = true
 		i = d.CompactString(b, i, &m.Name.Value, "Name")
 	} else {
 		i = d.CompactNullString(b, i, &m.Name, "Name")
 	}
+
 	if version >= 10 {
 		if i < 0 || len(b)-i < 16 {
 			return d.ShortRun(b, i, "TopicId:16")
@@ -688,19 +753,21 @@ func (m *MetadataResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int
 	} else {
 		m.TopicId = kwire.UUID{}
 	}
+
 	if i < 0 || len(b)-i < 1 {
 		return d.ShortRun(b, i, "IsInternal:1")
 	}
 	m.IsInternal = b[i] != 0
 	i++
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Partitions") // 18 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.metadataResponsePartitionList.Make(n, groups, (len(b)-i)/18)
+		m.Partitions = slabs.metadataResponsePartitionList.Make(n, remaining, (len(b)-i)/18)
 	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n])
+		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 14 {
@@ -712,19 +779,22 @@ func (m *MetadataResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int
 		elem.LeaderId = int32(binary.BigEndian.Uint32(p[6:]))
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[10:]))
 		i += 14
+
 		i = d.CompactInt32s(b, i, &elem.ReplicaNodes, &slabs.int32s, 3*(partitionsLeft-j), "ReplicaNodes")
 		i = d.CompactInt32s(b, i, &elem.IsrNodes, &slabs.int32s, 3*(partitionsLeft-j), "IsrNodes")
 		i = d.CompactInt32s(b, i, &elem.OfflineReplicas, &slabs.int32s, 3*(partitionsLeft-j), "OfflineReplicas")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "TopicAuthorizedOperations:4")
 	}
 	m.TopicAuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

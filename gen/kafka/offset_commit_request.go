@@ -69,13 +69,13 @@ type OffsetCommitRequest struct {
 	// How long to keep the offsets, in milliseconds; -1 uses the broker's
 	// setting (offsets.retention.minutes).
 	//
-	// Versions 2-4 (omitted in others), default -1.
+	// Versions 2-4 (silently omitted in others), default -1.
 	RetentionTimeMs int64
 
 	// Offsets to store, grouped by topic.
 	Topics []OffsetCommitRequestTopic
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // OffsetCommitRequestTopic is an element of OffsetCommitRequest.Topics.
@@ -88,19 +88,19 @@ type OffsetCommitRequestTopic struct {
 	// Name of the topic that this entry describes; later versions send TopicId
 	// instead.
 	//
-	// Versions 2-9 (omitted in others).
+	// Versions 2-9 (silently omitted in others).
 	Name string
 
 	// UUID of the topic, sent in place of its name; a topic that is deleted and
 	// created again gets a new one (KIP-516).
 	//
-	// Versions 10+ (omitted in others).
+	// Versions 10+ (silently omitted in others).
 	TopicId kwire.UUID
 
 	// Offsets to store for each partition of this topic.
 	Partitions []OffsetCommitRequestPartition
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // OffsetCommitRequestPartition is an element of
@@ -126,7 +126,7 @@ type OffsetCommitRequestPartition struct {
 	// Leader epoch of the last record processed, with which a later reader
 	// detects a truncated log (KIP-320); -1 when it is unknown.
 	//
-	// Versions 6+ (omitted in others), default -1.
+	// Versions 6+ (silently omitted in others), default -1.
 	CommittedLeaderEpoch int32
 
 	// Text that the client stores with the offset for its own use; it can be
@@ -135,7 +135,7 @@ type OffsetCommitRequestPartition struct {
 	// Can be null, default "".
 	CommittedMetadata kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewOffsetCommitRequest returns an OffsetCommitRequest with all fields set to
@@ -168,6 +168,10 @@ func (m *OffsetCommitRequest) SetDefaults() {
 	}
 }
 
+// NewResponse returns the response to this request: an OffsetCommitResponse
+// with all fields set to their defaults.
+func (*OffsetCommitRequest) NewResponse() *OffsetCommitResponse { return NewOffsetCommitResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *OffsetCommitRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 2 || version > 10 {
@@ -188,7 +192,7 @@ func (m *OffsetCommitRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *OffsetCommitRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 2 || version > 10 {
 		return codec.Unsupported(&offsetCommitRequestInfo, version, m == nil)
@@ -224,13 +228,15 @@ func (m *OffsetCommitRequestPartition) SetDefaults() {
 	}
 }
 
-// offsetCommitRequestSlabs batches the allocations of nested slices.
+// offsetCommitRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type offsetCommitRequestSlabs struct {
 	offsetCommitRequestPartitionList codec.Slab[OffsetCommitRequestPartition]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *OffsetCommitRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 7 {
+	if version <= 7 { // not flexible
 		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 		b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationIdOrMemberEpoch))
 		b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
@@ -242,6 +248,7 @@ func (m *OffsetCommitRequest) encode(e *codec.Encoder, b []byte, version int16) 
 		if version <= 4 {
 			b = binary.BigEndian.AppendUint64(b, uint64(m.RetentionTimeMs))
 		}
+
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		if e.Failed() {
 			return b
@@ -251,15 +258,19 @@ func (m *OffsetCommitRequest) encode(e *codec.Encoder, b []byte, version int16) 
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationIdOrMemberEpoch))
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 	b = e.CompactNullString(b, m.GroupInstanceId, "GroupInstanceId")
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -269,9 +280,12 @@ func (m *OffsetCommitRequest) encode(e *codec.Encoder, b []byte, version int16) 
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *OffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitRequestSlabs) int {
 	form := codec.FormOf(version >= 8)
 	i = d.String(b, i, form, &m.GroupId, "GroupId")
@@ -287,14 +301,15 @@ func (m *OffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, version 
 	} else {
 		m.RetentionTimeMs = -1
 	}
-	n, i := d.ArrayLen(b, i, form, 2, "Topics")
+
+	n, i := d.ArrayLen(b, i, form, 2, "Topics") // 2 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[OffsetCommitRequestTopic](n, &slabs.offsetCommitRequestPartitionList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	if version <= 7 {
+	if version <= 7 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 				return d.InElement(i, "Topics", j)
@@ -307,11 +322,14 @@ func (m *OffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, version 
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 8.
 func (m *OffsetCommitRequestTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendClassicLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -322,6 +340,7 @@ func (m *OffsetCommitRequestTopic) encodeClassic(e *codec.Encoder, b []byte, ver
 		p := b[len(b)-12:]
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.CommittedOffset))
+
 		if version >= 6 {
 			b = binary.BigEndian.AppendUint32(b, uint32(elem.CommittedLeaderEpoch))
 		}
@@ -333,18 +352,21 @@ func (m *OffsetCommitRequestTopic) encodeClassic(e *codec.Encoder, b []byte, ver
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *OffsetCommitRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitRequestSlabs, groups int) int {
+// decodeClassic is for versions before 8.
+func (m *OffsetCommitRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 	m.TopicId = kwire.UUID{}
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Partitions")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Partitions") // 14 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetCommitRequestPartitionList.Make(n, groups, (len(b)-i)/14)
+		m.Partitions = slabs.offsetCommitRequestPartitionList.Make(n, remaining, (len(b)-i)/14)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -356,6 +378,7 @@ func (m *OffsetCommitRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i i
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 		elem.CommittedOffset = int64(binary.BigEndian.Uint64(p[4:]))
 		i += 12
+
 		if version >= 6 {
 			if len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "CommittedLeaderEpoch:4"), "Partitions", j)
@@ -365,22 +388,26 @@ func (m *OffsetCommitRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i i
 		} else {
 			elem.CommittedLeaderEpoch = -1
 		}
+
 		i = d.ClassicNullString(b, i, &elem.CommittedMetadata, "CommittedMetadata")
 		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 8 and later.
 func (m *OffsetCommitRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 9 {
 		b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	} else {
 		b = append(b, m.TopicId[:]...)
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -392,30 +419,35 @@ func (m *OffsetCommitRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, ve
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.CommittedOffset))
 		binary.BigEndian.PutUint32(p[12:], uint32(elem.CommittedLeaderEpoch))
+
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.CommittedMetadata), "CommittedMetadata"), elem.CommittedMetadata)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *OffsetCommitRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitRequestSlabs, groups int) int {
+// decodeFlexible is for version 8 and later.
+func (m *OffsetCommitRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitRequestSlabs, remaining int) int {
 	if version <= 9 {
 		i = d.CompactString(b, i, &m.Name, "Name")
 		m.TopicId = kwire.UUID{}
 	} else {
 		m.Name = ""
+
 		if i < 0 || len(b)-i < 16 {
 			return d.ShortRun(b, i, "TopicId:16")
 		}
 		m.TopicId = kwire.UUID(b[i:])
 		i += 16
 	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Partitions") // 18 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetCommitRequestPartitionList.Make(n, groups, (len(b)-i)/18)
+		m.Partitions = slabs.offsetCommitRequestPartitionList.Make(n, remaining, (len(b)-i)/18)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -428,12 +460,14 @@ func (m *OffsetCommitRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i 
 		elem.CommittedOffset = int64(binary.BigEndian.Uint64(p[4:]))
 		elem.CommittedLeaderEpoch = int32(binary.BigEndian.Uint32(p[12:]))
 		i += 16
+
 		i = d.CompactNullString(b, i, &elem.CommittedMetadata, "CommittedMetadata")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -45,13 +45,13 @@ type OffsetCommitResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
 	//
-	// Versions 3+ (omitted in others).
+	// Versions 3+ (silently omitted in others).
 	ThrottleTimeMs int32
 
 	// Outcome of the commit, one entry per topic.
 	Topics []OffsetCommitResponseTopic
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // OffsetCommitResponseTopic is an element of OffsetCommitResponse.Topics.
@@ -64,19 +64,19 @@ type OffsetCommitResponseTopic struct {
 	// Name of the topic that this entry describes; later versions send TopicId
 	// instead.
 	//
-	// Versions 2-9 (omitted in others).
+	// Versions 2-9 (silently omitted in others).
 	Name string
 
 	// UUID of the topic, sent in place of its name; a topic that is deleted and
 	// created again gets a new one (KIP-516).
 	//
-	// Versions 10+ (omitted in others).
+	// Versions 10+ (silently omitted in others).
 	TopicId kwire.UUID
 
 	// Outcome for each partition of this topic.
 	Partitions []OffsetCommitResponsePartition
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // OffsetCommitResponsePartition is an element of
@@ -92,7 +92,7 @@ type OffsetCommitResponsePartition struct {
 	// Error code for this partition only; 0 means success.
 	ErrorCode kerror.Code
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewOffsetCommitResponse returns an OffsetCommitResponse with all fields set
@@ -135,7 +135,7 @@ func (m *OffsetCommitResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *OffsetCommitResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 2 || version > 10 {
 		return codec.Unsupported(&offsetCommitResponseInfo, version, m == nil)
@@ -164,37 +164,47 @@ func NewOffsetCommitResponsePartition() *OffsetCommitResponsePartition {
 // SetDefaults sets all fields to their defaults.
 func (m *OffsetCommitResponsePartition) SetDefaults() { *m = OffsetCommitResponsePartition{} }
 
-// offsetCommitResponseSlabs batches the allocations of nested slices.
+// offsetCommitResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type offsetCommitResponseSlabs struct {
 	offsetCommitResponsePartitionList codec.Slab[OffsetCommitResponsePartition]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *OffsetCommitResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 7 {
+	if version <= 7 { // not flexible
 		if version >= 3 {
 			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 		}
+
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
 		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *OffsetCommitResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitResponseSlabs) int {
 	form := codec.FormOf(version >= 8)
 	if version >= 3 {
@@ -202,15 +212,16 @@ func (m *OffsetCommitResponse) decode(d *codec.Decoder, b []byte, i int, version
 	} else {
 		m.ThrottleTimeMs = 0
 	}
-	n, i := d.ArrayLen(b, i, form, 2, "Topics")
+
+	n, i := d.ArrayLen(b, i, form, 2, "Topics") // 2 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[OffsetCommitResponseTopic](n, &slabs.offsetCommitResponsePartitionList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	if version <= 7 {
+	if version <= 7 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 				return d.InElement(i, "Topics", j)
@@ -223,11 +234,14 @@ func (m *OffsetCommitResponse) decode(d *codec.Decoder, b []byte, i int, version
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 8.
 func (m *OffsetCommitResponseTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendClassicLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -238,22 +252,26 @@ func (m *OffsetCommitResponseTopic) encodeClassic(e *codec.Encoder, b []byte, ve
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *OffsetCommitResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitResponseSlabs, groups int) int {
+// decodeClassic is for versions before 8.
+func (m *OffsetCommitResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 	m.TopicId = kwire.UUID{}
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Partitions")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Partitions") // 6 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetCommitResponsePartitionList.Make(n, groups, (len(b)-i)/6)
+		m.Partitions = slabs.offsetCommitResponsePartitionList.Make(n, remaining, (len(b)-i)/6)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -265,18 +283,22 @@ func (m *OffsetCommitResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i 
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 		i += 6
+
 		codec.DropTags(&elem.UnknownTags)
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 8 and later.
 func (m *OffsetCommitResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 9 {
 		b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	} else {
 		b = append(b, m.TopicId[:]...)
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -287,30 +309,35 @@ func (m *OffsetCommitResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, v
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *OffsetCommitResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitResponseSlabs, groups int) int {
+// decodeFlexible is for version 8 and later.
+func (m *OffsetCommitResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitResponseSlabs, remaining int) int {
 	if version <= 9 {
 		i = d.CompactString(b, i, &m.Name, "Name")
 		m.TopicId = kwire.UUID{}
 	} else {
 		m.Name = ""
+
 		if i < 0 || len(b)-i < 16 {
 			return d.ShortRun(b, i, "TopicId:16")
 		}
 		m.TopicId = kwire.UUID(b[i:])
 		i += 16
 	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Partitions") // 7 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetCommitResponsePartitionList.Make(n, groups, (len(b)-i)/7)
+		m.Partitions = slabs.offsetCommitResponsePartitionList.Make(n, remaining, (len(b)-i)/7)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -322,11 +349,13 @@ func (m *OffsetCommitResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 		i += 6
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

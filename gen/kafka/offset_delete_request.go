@@ -37,6 +37,8 @@ type OffsetDeleteRequestTopic struct {
 	Name string
 
 	// Partitions of this topic whose committed offsets are deleted.
+	//
+	// The default silently selects no partition. List each one that you need.
 	Partitions []OffsetDeleteRequestPartition
 }
 
@@ -71,6 +73,21 @@ func (*OffsetDeleteRequest) Info() kwire.Info { return offsetDeleteRequestInfo }
 // SetDefaults sets all fields to their defaults.
 func (m *OffsetDeleteRequest) SetDefaults() { *m = OffsetDeleteRequest{} }
 
+// FindTopic returns the first element of Topics with the given key, or nil if
+// there is none. It uses linear search.
+func (m *OffsetDeleteRequest) FindTopic(name string) *OffsetDeleteRequestTopic {
+	for i := range m.Topics {
+		if e := &m.Topics[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
+// NewResponse returns the response to this request: an OffsetDeleteResponse
+// with all fields set to their defaults.
+func (*OffsetDeleteRequest) NewResponse() *OffsetDeleteResponse { return NewOffsetDeleteResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *OffsetDeleteRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -91,7 +108,7 @@ func (m *OffsetDeleteRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *OffsetDeleteRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&offsetDeleteRequestInfo, version, m == nil)
@@ -120,13 +137,16 @@ func NewOffsetDeleteRequestPartition() *OffsetDeleteRequestPartition {
 // SetDefaults sets all fields to their defaults.
 func (m *OffsetDeleteRequestPartition) SetDefaults() { *m = OffsetDeleteRequestPartition{} }
 
-// offsetDeleteRequestSlabs batches the allocations of nested slices.
+// offsetDeleteRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type offsetDeleteRequestSlabs struct {
 	offsetDeleteRequestPartitionList codec.Slab[OffsetDeleteRequestPartition]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *OffsetDeleteRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+
 	b = codec.AppendClassicLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -136,17 +156,21 @@ func (m *OffsetDeleteRequest) encode(e *codec.Encoder, b []byte, version int16) 
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *OffsetDeleteRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetDeleteRequestSlabs) int {
 	i = d.ClassicString(b, i, &m.GroupId, "GroupId")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics") // 6 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[OffsetDeleteRequestTopic](n, &slabs.offsetDeleteRequestPartitionList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -154,11 +178,13 @@ func (m *OffsetDeleteRequest) decode(d *codec.Decoder, b []byte, i int, version 
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return i
 }
 
 func (m *OffsetDeleteRequestTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendClassicLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -167,14 +193,16 @@ func (m *OffsetDeleteRequestTopic) encode(e *codec.Encoder, b []byte, version in
 		elem := &list[j]
 		b = binary.BigEndian.AppendUint32(b, uint32(elem.PartitionIndex))
 	}
+
 	return b
 }
 
-func (m *OffsetDeleteRequestTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetDeleteRequestSlabs, groups int) int {
+func (m *OffsetDeleteRequestTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetDeleteRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Partitions")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Partitions") // 4 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetDeleteRequestPartitionList.Make(n, groups, (len(b)-i)/4)
+		m.Partitions = slabs.offsetDeleteRequestPartitionList.Make(n, remaining, (len(b)-i)/4)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -185,5 +213,6 @@ func (m *OffsetDeleteRequestTopic) decode(d *codec.Decoder, b []byte, i int, ver
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(b[i:]))
 		i += 4
 	}
+
 	return i
 }

@@ -85,6 +85,17 @@ func (*OffsetDeleteResponse) Info() kwire.Info { return offsetDeleteResponseInfo
 // SetDefaults sets all fields to their defaults.
 func (m *OffsetDeleteResponse) SetDefaults() { *m = OffsetDeleteResponse{} }
 
+// FindTopic returns the first element of Topics with the given key, or nil if
+// there is none. It uses linear search.
+func (m *OffsetDeleteResponse) FindTopic(name string) *OffsetDeleteResponseTopic {
+	for i := range m.Topics {
+		if e := &m.Topics[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *OffsetDeleteResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -105,7 +116,7 @@ func (m *OffsetDeleteResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *OffsetDeleteResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&offsetDeleteResponseInfo, version, m == nil)
@@ -125,6 +136,17 @@ func NewOffsetDeleteResponseTopic() *OffsetDeleteResponseTopic { return new(Offs
 // SetDefaults sets all fields to their defaults.
 func (m *OffsetDeleteResponseTopic) SetDefaults() { *m = OffsetDeleteResponseTopic{} }
 
+// FindPartition returns the first element of Partitions with the given key, or
+// nil if there is none. It uses linear search.
+func (m *OffsetDeleteResponseTopic) FindPartition(partitionIndex int32) *OffsetDeleteResponsePartition {
+	for i := range m.Partitions {
+		if e := &m.Partitions[i]; e.PartitionIndex == partitionIndex {
+			return e
+		}
+	}
+	return nil
+}
+
 // NewOffsetDeleteResponsePartition returns an OffsetDeleteResponsePartition
 // with all fields set to their defaults.
 func NewOffsetDeleteResponsePartition() *OffsetDeleteResponsePartition {
@@ -134,34 +156,41 @@ func NewOffsetDeleteResponsePartition() *OffsetDeleteResponsePartition {
 // SetDefaults sets all fields to their defaults.
 func (m *OffsetDeleteResponsePartition) SetDefaults() { *m = OffsetDeleteResponsePartition{} }
 
-// offsetDeleteResponseSlabs batches the allocations of nested slices.
+// offsetDeleteResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type offsetDeleteResponseSlabs struct {
 	offsetDeleteResponsePartitionList codec.Slab[OffsetDeleteResponsePartition]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *OffsetDeleteResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint16(p, uint16(m.ErrorCode))
 	binary.BigEndian.PutUint32(p[2:], uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendClassicLen(b, len(m.Topics))
 	for j := range m.Topics {
 		if b = m.Topics[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *OffsetDeleteResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetDeleteResponseSlabs) int {
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics") // 6 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[OffsetDeleteResponseTopic](n, &slabs.offsetDeleteResponsePartitionList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -169,11 +198,13 @@ func (m *OffsetDeleteResponse) decode(d *codec.Decoder, b []byte, i int, version
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return i
 }
 
 func (m *OffsetDeleteResponseTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendClassicLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -185,14 +216,16 @@ func (m *OffsetDeleteResponseTopic) encode(e *codec.Encoder, b []byte, version i
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
 	}
+
 	return b
 }
 
-func (m *OffsetDeleteResponseTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetDeleteResponseSlabs, groups int) int {
+func (m *OffsetDeleteResponseTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetDeleteResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Partitions")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Partitions") // 6 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetDeleteResponsePartitionList.Make(n, groups, (len(b)-i)/6)
+		m.Partitions = slabs.offsetDeleteResponsePartitionList.Make(n, remaining, (len(b)-i)/6)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -205,5 +238,6 @@ func (m *OffsetDeleteResponseTopic) decode(d *codec.Decoder, b []byte, i int, ve
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 		i += 6
 	}
+
 	return i
 }

@@ -50,6 +50,9 @@ type OffsetFetchRequest struct {
 	// Topics whose offsets are requested, one entry for each; null (version 2+)
 	// for all topics with offsets. Version 8 moves it into Groups.
 	//
+	// An empty array silently selects nothing. Replace the default with the
+	// elements that you need, or with nil.
+	//
 	// Versions 1-7, can be null in versions 2-7, default empty.
 	Topics []OffsetFetchRequestTopic
 
@@ -64,7 +67,7 @@ type OffsetFetchRequest struct {
 	// Versions 7+.
 	RequireStable bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // OffsetFetchRequestTopic is an element of OffsetFetchRequest.Topics.
@@ -80,10 +83,12 @@ type OffsetFetchRequestTopic struct {
 
 	// Numbers of the partitions whose offsets are requested.
 	//
+	// The default silently selects no partition. List each one that you need.
+	//
 	// Versions 1-7.
 	PartitionIndexes []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // OffsetFetchRequestGroup is an element of OffsetFetchRequest.Groups.
@@ -105,22 +110,25 @@ type OffsetFetchRequestGroup struct {
 	// ID of the group member that sends the request (KIP-848); null from
 	// clients outside the group, such as tools for administrators.
 	//
-	// Versions 9+ (omitted in others), can be null, default null.
+	// Versions 9+ (silently omitted in others), can be null, default null.
 	MemberId kwire.NullString
 
 	// Epoch of that member in the consumer protocol (KIP-848); -1 when the
 	// asking client is not such a member.
 	//
-	// Versions 9+ (omitted in others), default -1.
+	// Versions 9+ (silently omitted in others), default -1.
 	MemberEpoch int32
 
 	// Topics whose offsets are requested, one entry for each; null for all
 	// topics that the group has offsets for.
 	//
+	// An empty array silently selects nothing. Replace the default with the
+	// elements that you need, or with nil.
+	//
 	// Versions 8+, can be null, default empty.
 	Topics []OffsetFetchRequestTopics
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // OffsetFetchRequestTopics is an element of OffsetFetchRequestGroup.Topics.
@@ -133,21 +141,23 @@ type OffsetFetchRequestTopics struct {
 	// Name of the topic that this entry describes; later versions send TopicId
 	// instead.
 	//
-	// Versions 8-9 (omitted in others).
+	// Versions 8-9 (silently omitted in others).
 	Name string
 
 	// UUID of the topic, sent in place of its name; a topic that is deleted and
 	// created again gets a new one (KIP-516).
 	//
-	// Versions 10+ (omitted in others).
+	// Versions 10+ (silently omitted in others).
 	TopicId kwire.UUID
 
 	// Numbers of the partitions whose offsets are requested.
 	//
+	// The default silently selects no partition. List each one that you need.
+	//
 	// Versions 8+.
 	PartitionIndexes []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewOffsetFetchRequest returns an OffsetFetchRequest with all fields set to
@@ -182,6 +192,10 @@ func (m *OffsetFetchRequest) SetDefaults() {
 	}
 }
 
+// NewResponse returns the response to this request: an OffsetFetchResponse
+// with all fields set to their defaults.
+func (*OffsetFetchRequest) NewResponse() *OffsetFetchResponse { return NewOffsetFetchResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *OffsetFetchRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 1 || version > 10 {
@@ -202,7 +216,7 @@ func (m *OffsetFetchRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *OffsetFetchRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 10 {
 		return codec.Unsupported(&offsetFetchRequestInfo, version, m == nil)
@@ -248,15 +262,18 @@ func NewOffsetFetchRequestTopics() *OffsetFetchRequestTopics { return new(Offset
 // SetDefaults sets all fields to their defaults.
 func (m *OffsetFetchRequestTopics) SetDefaults() { *m = OffsetFetchRequestTopics{} }
 
-// offsetFetchRequestSlabs batches the allocations of nested slices.
+// offsetFetchRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type offsetFetchRequestSlabs struct {
 	int32s                       codec.Slab[int32]
 	offsetFetchRequestTopicsList codec.Slab[OffsetFetchRequestTopics]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *OffsetFetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 5 {
+	if version <= 5 { // not flexible
 		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+
 		e.Null(version <= 1 && m.Topics == nil, "Topics")
 		b = codec.AppendClassicLen(b, codec.NullableLen(m.Topics))
 		if e.Failed() {
@@ -273,6 +290,7 @@ func (m *OffsetFetchRequest) encode(e *codec.Encoder, b []byte, version int16) [
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		if len(m.Groups) != 0 {
 			return e.NotInVersion("Groups")
 		}
@@ -284,8 +302,11 @@ func (m *OffsetFetchRequest) encode(e *codec.Encoder, b []byte, version int16) [
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	if version <= 7 {
 		b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+
 		b = codec.AppendCompactLen(b, codec.NullableLen(m.Topics))
 		if e.Failed() {
 			return b
@@ -299,6 +320,7 @@ func (m *OffsetFetchRequest) encode(e *codec.Encoder, b []byte, version int16) [
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		if len(m.Groups) != 0 {
 			return e.NotInVersion("Groups")
 		}
@@ -309,6 +331,7 @@ func (m *OffsetFetchRequest) encode(e *codec.Encoder, b []byte, version int16) [
 		if len(m.Topics) != 0 {
 			return e.NotInVersion("Topics")
 		}
+
 		b = codec.AppendCompactLen(b, len(m.Groups))
 		if e.Failed() {
 			return b
@@ -319,6 +342,7 @@ func (m *OffsetFetchRequest) encode(e *codec.Encoder, b []byte, version int16) [
 			}
 		}
 	}
+
 	if version >= 7 {
 		b = append(b, codec.BoolByte(m.RequireStable))
 	} else if m.RequireStable {
@@ -327,12 +351,15 @@ func (m *OffsetFetchRequest) encode(e *codec.Encoder, b []byte, version int16) [
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *OffsetFetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchRequestSlabs) int {
 	form := codec.FormOf(version >= 6)
 	var n int
 	if version <= 7 {
 		i = d.String(b, i, form, &m.GroupId, "GroupId")
-		n, i = d.ArrayLen(b, i, form|codec.Nullable, 3, "Topics")
+
+		n, i = d.ArrayLen(b, i, form|codec.Nullable, 3, "Topics") // 3 is a lower bound on an element's size
 		d.ExpectTopics(n)
 		if n < 0 && version <= 1 {
 			return d.NullAt(i, codec.NullWidth(form), "Topics")
@@ -343,11 +370,11 @@ func (m *OffsetFetchRequest) decode(d *codec.Decoder, b []byte, i int, version i
 			if n > cap(m.Topics) || m.Topics == nil {
 				m.Topics = make([]OffsetFetchRequestTopic, n)
 			} else if n > len(m.Topics) {
-				clear(m.Topics[len(m.Topics):n])
+				clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 			}
 			m.Topics = m.Topics[:n]
 		}
-		if version <= 5 {
+		if version <= 5 { // not flexible
 			for j, list := 0, m.Topics; j < len(list); j++ {
 				elem := &list[j]
 				i = d.ClassicString(b, i, &elem.Name, "Name")
@@ -363,21 +390,23 @@ func (m *OffsetFetchRequest) decode(d *codec.Decoder, b []byte, i int, version i
 				i = d.CompactString(b, i, &elem.Name, "Name")
 				i = d.CompactInt32s(b, i, &elem.PartitionIndexes, &slabs.int32s, len(m.Topics)-j, "PartitionIndexes")
 				if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-					i++
+					i++ // skip the tag count, 0
 				} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 					return d.InElement(i, "Topics", j)
 				}
 			}
 		}
+
 		m.Groups = nil
 	} else {
 		m.GroupId = ""
 		m.Topics = []OffsetFetchRequestTopic{}
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "Groups")
+
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "Groups") // 3 is a lower bound on an element's size
 		if n > cap(m.Groups) || m.Groups == nil {
 			m.Groups = codec.MakeOuter[OffsetFetchRequestGroup](n, &slabs.offsetFetchRequestTopicsList)
 		} else if n > len(m.Groups) {
-			clear(m.Groups[len(m.Groups):n])
+			clear(m.Groups[len(m.Groups):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.Groups = m.Groups[:n]
 		for j := range m.Groups {
@@ -386,6 +415,7 @@ func (m *OffsetFetchRequest) decode(d *codec.Decoder, b []byte, i int, version i
 			}
 		}
 	}
+
 	if version >= 7 {
 		m.RequireStable, i = d.Bool(b, i, "RequireStable")
 	} else {
@@ -400,6 +430,7 @@ func (m *OffsetFetchRequestGroup) encode(e *codec.Encoder, b []byte, version int
 		b = e.CompactNullString(b, m.MemberId, "MemberId")
 		b = binary.BigEndian.AppendUint32(b, uint32(m.MemberEpoch))
 	}
+
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.Topics))
 	if e.Failed() {
 		return b
@@ -417,13 +448,16 @@ func (m *OffsetFetchRequestGroup) encode(e *codec.Encoder, b []byte, version int
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *OffsetFetchRequestGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchRequestSlabs, groups int) int {
+func (m *OffsetFetchRequestGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
+
 	if version >= 9 {
 		i = d.CompactNullString(b, i, &m.MemberId, "MemberId")
+
 		if i < 0 || len(b)-i < 4 {
 			return d.ShortRun(b, i, "MemberEpoch:4")
 		}
@@ -433,18 +467,19 @@ func (m *OffsetFetchRequestGroup) decode(d *codec.Decoder, b []byte, i int, vers
 		m.MemberId = kwire.NullString{}
 		m.MemberEpoch = -1
 	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 2, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 2, "Topics") // 2 is a lower bound on an element's size
 	if n < 0 {
 		m.Topics = nil
 	} else {
 		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = slabs.offsetFetchRequestTopicsList.Make(n, groups, (len(b)-i)/2)
+			m.Topics = slabs.offsetFetchRequestTopicsList.Make(n, remaining, (len(b)-i)/2)
 		} else if n > len(m.Topics) {
-			clear(m.Topics[len(m.Topics):n])
+			clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.Topics = m.Topics[:n]
 	}
-	topicsLeft := codec.Groups(groups, len(m.Topics))
+	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j, list := 0, m.Topics; j < len(list); j++ {
 		elem := &list[j]
 		if version <= 9 {
@@ -452,18 +487,21 @@ func (m *OffsetFetchRequestGroup) decode(d *codec.Decoder, b []byte, i int, vers
 			elem.TopicId = kwire.UUID{}
 		} else {
 			elem.Name = ""
+
 			if i < 0 || len(b)-i < 16 {
 				return d.InElement(d.ShortRun(b, i, "TopicId:16"), "Topics", j)
 			}
 			elem.TopicId = kwire.UUID(b[i:])
 			i += 16
 		}
+
 		i = d.CompactInt32s(b, i, &elem.PartitionIndexes, &slabs.int32s, topicsLeft-j, "PartitionIndexes")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -49,7 +49,7 @@ type OffsetFetchResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
 	//
-	// Versions 3+ (omitted in others).
+	// Versions 3+ (silently omitted in others).
 	ThrottleTimeMs int32
 
 	// Offsets of the requested group, by topic; version 8 moves them into
@@ -61,7 +61,7 @@ type OffsetFetchResponse struct {
 	// Error code that applies to the group as a whole; 0 means success. Version
 	// 8 moves it into Groups.
 	//
-	// Versions 2-7 (omitted in others).
+	// Versions 2-7 (silently omitted in others).
 	ErrorCode kerror.Code
 
 	// Offsets of the requested groups, one entry per group (KIP-709).
@@ -69,7 +69,7 @@ type OffsetFetchResponse struct {
 	// Versions 8+.
 	Groups []OffsetFetchResponseGroup
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // OffsetFetchResponseTopic is an element of OffsetFetchResponse.Topics.
@@ -88,7 +88,7 @@ type OffsetFetchResponseTopic struct {
 	// Versions 1-7.
 	Partitions []OffsetFetchResponsePartition
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // OffsetFetchResponsePartition is an element of
@@ -119,7 +119,7 @@ type OffsetFetchResponsePartition struct {
 	// Leader epoch of the last record processed, as committed with the offset
 	// (KIP-320); -1 when it is unknown.
 	//
-	// Versions 5-7 (omitted in others), default -1.
+	// Versions 5-7 (silently omitted in others), default -1.
 	CommittedLeaderEpoch int32
 
 	// Text that the client stored with the offset for its own use; it can be
@@ -133,7 +133,7 @@ type OffsetFetchResponsePartition struct {
 	// Versions 1-7.
 	ErrorCode kerror.Code
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // OffsetFetchResponseGroup is an element of OffsetFetchResponse.Groups.
@@ -158,7 +158,7 @@ type OffsetFetchResponseGroup struct {
 	// Versions 8+.
 	ErrorCode kerror.Code
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // OffsetFetchResponseTopics is an element of OffsetFetchResponseGroup.Topics.
@@ -171,13 +171,13 @@ type OffsetFetchResponseTopics struct {
 	// Name of the topic that this entry describes; later versions send TopicId
 	// instead.
 	//
-	// Versions 8-9 (omitted in others).
+	// Versions 8-9 (silently omitted in others).
 	Name string
 
 	// UUID of the topic, sent in place of its name; a topic that is deleted and
 	// created again gets a new one (KIP-516).
 	//
-	// Versions 10+ (omitted in others).
+	// Versions 10+ (silently omitted in others).
 	TopicId kwire.UUID
 
 	// Offsets committed for each partition of this topic.
@@ -185,7 +185,7 @@ type OffsetFetchResponseTopics struct {
 	// Versions 8+.
 	Partitions []OffsetFetchResponsePartitions
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // OffsetFetchResponsePartitions is an element of
@@ -216,7 +216,7 @@ type OffsetFetchResponsePartitions struct {
 	// Leader epoch of the last record processed, as committed with the offset
 	// (KIP-320); -1 when it is unknown.
 	//
-	// Versions 8+ (omitted in others), default -1.
+	// Versions 8+ (silently omitted in others), default -1.
 	CommittedLeaderEpoch int32
 
 	// Text that the client stored with the offset for its own use; it can be
@@ -231,7 +231,7 @@ type OffsetFetchResponsePartitions struct {
 	// Versions 8+.
 	ErrorCode kerror.Code
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewOffsetFetchResponse returns an OffsetFetchResponse with all fields set to
@@ -274,7 +274,7 @@ func (m *OffsetFetchResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *OffsetFetchResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 10 {
 		return codec.Unsupported(&offsetFetchResponseInfo, version, m == nil)
@@ -340,24 +340,28 @@ func (m *OffsetFetchResponsePartitions) SetDefaults() {
 	}
 }
 
-// offsetFetchResponseSlabs batches the allocations of nested slices.
+// offsetFetchResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type offsetFetchResponseSlabs struct {
 	offsetFetchResponsePartitionList  codec.Slab[OffsetFetchResponsePartition]
 	offsetFetchResponsePartitionsList codec.Slab[OffsetFetchResponsePartitions]
 	offsetFetchResponseTopicsList     codec.Slab[OffsetFetchResponseTopics]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *OffsetFetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 5 {
+	if version <= 5 { // not flexible
 		if version >= 3 {
 			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 		}
+
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		if version >= 2 {
 			b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 		}
@@ -369,7 +373,10 @@ func (m *OffsetFetchResponse) encode(e *codec.Encoder, b []byte, version int16) 
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	if version <= 7 {
 		b = codec.AppendCompactLen(b, len(m.Topics))
 		for j := range m.Topics {
@@ -377,6 +384,7 @@ func (m *OffsetFetchResponse) encode(e *codec.Encoder, b []byte, version int16) 
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 		if len(m.Groups) != 0 {
 			return e.NotInVersion("Groups")
@@ -385,6 +393,7 @@ func (m *OffsetFetchResponse) encode(e *codec.Encoder, b []byte, version int16) 
 		if len(m.Topics) != 0 {
 			return e.NotInVersion("Topics")
 		}
+
 		b = codec.AppendCompactLen(b, len(m.Groups))
 		if e.Failed() {
 			return b
@@ -395,9 +404,12 @@ func (m *OffsetFetchResponse) encode(e *codec.Encoder, b []byte, version int16) 
 			}
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *OffsetFetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs) int {
 	form := codec.FormOf(version >= 6)
 	var n int
@@ -406,15 +418,16 @@ func (m *OffsetFetchResponse) decode(d *codec.Decoder, b []byte, i int, version 
 	} else {
 		m.ThrottleTimeMs = 0
 	}
+
 	if version <= 7 {
-		n, i = d.ArrayLen(b, i, form, 3, "Topics")
+		n, i = d.ArrayLen(b, i, form, 3, "Topics") // 3 is a lower bound on an element's size
 		if n > cap(m.Topics) || m.Topics == nil {
 			m.Topics = codec.MakeOuter[OffsetFetchResponseTopic](n, &slabs.offsetFetchResponsePartitionList)
 		} else if n > len(m.Topics) {
-			clear(m.Topics[len(m.Topics):n])
+			clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.Topics = m.Topics[:n]
-		if version <= 5 {
+		if version <= 5 { // not flexible
 			for j := range m.Topics {
 				if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 					return d.InElement(i, "Topics", j)
@@ -430,17 +443,19 @@ func (m *OffsetFetchResponse) decode(d *codec.Decoder, b []byte, i int, version 
 	} else {
 		m.Topics = nil
 	}
+
 	if version >= 2 && version <= 7 {
 		m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	} else {
 		m.ErrorCode = 0
 	}
+
 	if version >= 8 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "Groups")
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "Groups") // 5 is a lower bound on an element's size
 		if n > cap(m.Groups) || m.Groups == nil {
 			m.Groups = codec.MakeOuter[OffsetFetchResponseGroup](n, &slabs.offsetFetchResponseTopicsList)
 		} else if n > len(m.Groups) {
-			clear(m.Groups[len(m.Groups):n])
+			clear(m.Groups[len(m.Groups):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.Groups = m.Groups[:n]
 		for j := range m.Groups {
@@ -451,11 +466,14 @@ func (m *OffsetFetchResponse) decode(d *codec.Decoder, b []byte, i int, version 
 	} else {
 		m.Groups = nil
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 6.
 func (m *OffsetFetchResponseTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendClassicLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -466,6 +484,7 @@ func (m *OffsetFetchResponseTopic) encodeClassic(e *codec.Encoder, b []byte, ver
 		p := b[len(b)-12:]
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.CommittedOffset))
+
 		if version >= 5 {
 			b = binary.BigEndian.AppendUint32(b, uint32(elem.CommittedLeaderEpoch))
 		}
@@ -478,17 +497,20 @@ func (m *OffsetFetchResponseTopic) encodeClassic(e *codec.Encoder, b []byte, ver
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *OffsetFetchResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, groups int) int {
+// decodeClassic is for versions before 6.
+func (m *OffsetFetchResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 16, "Partitions")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 16, "Partitions") // 16 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetFetchResponsePartitionList.Make(n, groups, (len(b)-i)/16)
+		m.Partitions = slabs.offsetFetchResponsePartitionList.Make(n, remaining, (len(b)-i)/16)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -500,6 +522,7 @@ func (m *OffsetFetchResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i i
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 		elem.CommittedOffset = int64(binary.BigEndian.Uint64(p[4:]))
 		i += 12
+
 		if version >= 5 {
 			if len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "CommittedLeaderEpoch:4"), "Partitions", j)
@@ -509,20 +532,26 @@ func (m *OffsetFetchResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i i
 		} else {
 			elem.CommittedLeaderEpoch = -1
 		}
+
 		i = d.ClassicNullString(b, i, &elem.Metadata, "Metadata")
+
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Partitions", j)
 		}
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 		i += 2
+
 		codec.DropTags(&elem.UnknownTags)
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 6 and later.
 func (m *OffsetFetchResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -534,6 +563,7 @@ func (m *OffsetFetchResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, ve
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.CommittedOffset))
 		binary.BigEndian.PutUint32(p[12:], uint32(elem.CommittedLeaderEpoch))
+
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Metadata), "Metadata"), elem.Metadata)
 		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
 		b = e.UnknownTags(b, elem.UnknownTags)
@@ -541,14 +571,17 @@ func (m *OffsetFetchResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, ve
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *OffsetFetchResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, groups int) int {
+// decodeFlexible is for version 6 and later.
+func (m *OffsetFetchResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions") // 20 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetFetchResponsePartitionList.Make(n, groups, (len(b)-i)/20)
+		m.Partitions = slabs.offsetFetchResponsePartitionList.Make(n, remaining, (len(b)-i)/20)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -561,23 +594,28 @@ func (m *OffsetFetchResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i 
 		elem.CommittedOffset = int64(binary.BigEndian.Uint64(p[4:]))
 		elem.CommittedLeaderEpoch = int32(binary.BigEndian.Uint32(p[12:]))
 		i += 16
+
 		i = d.CompactNullString(b, i, &elem.Metadata, "Metadata")
+
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Partitions", j)
 		}
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 		i += 2
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *OffsetFetchResponseGroup) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -587,30 +625,34 @@ func (m *OffsetFetchResponseGroup) encode(e *codec.Encoder, b []byte, version in
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *OffsetFetchResponseGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, groups int) int {
+func (m *OffsetFetchResponseGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 2, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 2, "Topics") // 2 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.offsetFetchResponseTopicsList.Make(n, groups, (len(b)-i)/2)
+		m.Topics = slabs.offsetFetchResponseTopicsList.Make(n, remaining, (len(b)-i)/2)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	topicsLeft := codec.Groups(groups, len(m.Topics))
+	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, topicsLeft-j); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 	i += 2
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -620,6 +662,7 @@ func (m *OffsetFetchResponseTopics) encode(e *codec.Encoder, b []byte, version i
 	} else {
 		b = append(b, m.TopicId[:]...)
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -631,6 +674,7 @@ func (m *OffsetFetchResponseTopics) encode(e *codec.Encoder, b []byte, version i
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.CommittedOffset))
 		binary.BigEndian.PutUint32(p[12:], uint32(elem.CommittedLeaderEpoch))
+
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Metadata), "Metadata"), elem.Metadata)
 		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
 		b = e.UnknownTags(b, elem.UnknownTags)
@@ -638,24 +682,27 @@ func (m *OffsetFetchResponseTopics) encode(e *codec.Encoder, b []byte, version i
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *OffsetFetchResponseTopics) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, groups int) int {
+func (m *OffsetFetchResponseTopics) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, remaining int) int {
 	if version <= 9 {
 		i = d.CompactString(b, i, &m.Name, "Name")
 		m.TopicId = kwire.UUID{}
 	} else {
 		m.Name = ""
+
 		if i < 0 || len(b)-i < 16 {
 			return d.ShortRun(b, i, "TopicId:16")
 		}
 		m.TopicId = kwire.UUID(b[i:])
 		i += 16
 	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions") // 20 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetFetchResponsePartitionsList.Make(n, groups, (len(b)-i)/20)
+		m.Partitions = slabs.offsetFetchResponsePartitionsList.Make(n, remaining, (len(b)-i)/20)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -668,17 +715,21 @@ func (m *OffsetFetchResponseTopics) decode(d *codec.Decoder, b []byte, i int, ve
 		elem.CommittedOffset = int64(binary.BigEndian.Uint64(p[4:]))
 		elem.CommittedLeaderEpoch = int32(binary.BigEndian.Uint32(p[12:]))
 		i += 16
+
 		i = d.CompactNullString(b, i, &elem.Metadata, "Metadata")
+
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Partitions", j)
 		}
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 		i += 2
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

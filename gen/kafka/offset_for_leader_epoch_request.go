@@ -30,18 +30,18 @@ import (
 //
 //	field      versions  wire type
 //	ReplicaId  3+        int32
-//	Topics     2+        []OffsetForLeaderTopic
+//	Topics     2+        []OffsetForLeaderEpochRequestOffsetForLeaderTopic
 type OffsetForLeaderEpochRequest struct {
 	// Node ID of the follower that sends the request; -1 for a consumer, -2 for
 	// a debugging client that may read past the high watermark.
 	//
-	// Versions 3+ (omitted in others), default -2.
+	// Versions 3+ (silently omitted in others), default -2.
 	ReplicaId int32
 
 	// Partitions to look up, grouped by topic.
 	Topics []OffsetForLeaderEpochRequestOffsetForLeaderTopic
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // OffsetForLeaderEpochRequestOffsetForLeaderTopic is an element of
@@ -49,7 +49,7 @@ type OffsetForLeaderEpochRequest struct {
 //
 //	field       versions  wire type
 //	Topic       2+        string
-//	Partitions  2+        []OffsetForLeaderPartition
+//	Partitions  2+        []OffsetForLeaderEpochRequestOffsetForLeaderPartition
 type OffsetForLeaderEpochRequestOffsetForLeaderTopic struct {
 	// Name of the topic that this entry describes.
 	//
@@ -59,7 +59,7 @@ type OffsetForLeaderEpochRequestOffsetForLeaderTopic struct {
 	// Partitions of this topic to look up and the epoch to find in each.
 	Partitions []OffsetForLeaderEpochRequestOffsetForLeaderPartition
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // OffsetForLeaderEpochRequestOffsetForLeaderPartition is an element of
@@ -87,7 +87,7 @@ type OffsetForLeaderEpochRequestOffsetForLeaderPartition struct {
 	// Past or current leader epoch whose end is requested.
 	LeaderEpoch int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewOffsetForLeaderEpochRequest returns an OffsetForLeaderEpochRequest with
@@ -119,6 +119,23 @@ func (m *OffsetForLeaderEpochRequest) SetDefaults() {
 	}
 }
 
+// FindTopic returns the first element of Topics with the given key, or nil if
+// there is none. It uses linear search.
+func (m *OffsetForLeaderEpochRequest) FindTopic(topic string) *OffsetForLeaderEpochRequestOffsetForLeaderTopic {
+	for i := range m.Topics {
+		if e := &m.Topics[i]; e.Topic == topic {
+			return e
+		}
+	}
+	return nil
+}
+
+// NewResponse returns the response to this request: an
+// OffsetForLeaderEpochResponse with all fields set to their defaults.
+func (*OffsetForLeaderEpochRequest) NewResponse() *OffsetForLeaderEpochResponse {
+	return NewOffsetForLeaderEpochResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *OffsetForLeaderEpochRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 2 || version > 4 {
@@ -139,7 +156,7 @@ func (m *OffsetForLeaderEpochRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *OffsetForLeaderEpochRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 2 || version > 4 {
 		return codec.Unsupported(&offsetForLeaderEpochRequestInfo, version, m == nil)
@@ -181,36 +198,46 @@ func (m *OffsetForLeaderEpochRequestOffsetForLeaderPartition) SetDefaults() {
 }
 
 // offsetForLeaderEpochRequestSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type offsetForLeaderEpochRequestSlabs struct {
 	offsetForLeaderEpochRequestOffsetForLeaderPartitionList codec.Slab[OffsetForLeaderEpochRequestOffsetForLeaderPartition]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *OffsetForLeaderEpochRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 3 {
+	if version <= 3 { // not flexible
 		if version >= 3 {
 			b = binary.BigEndian.AppendUint32(b, uint32(m.ReplicaId))
 		}
+
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ReplicaId))
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
 		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *OffsetForLeaderEpochRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetForLeaderEpochRequestSlabs) int {
 	form := codec.FormOf(version >= 4)
 	if version >= 3 {
@@ -218,15 +245,16 @@ func (m *OffsetForLeaderEpochRequest) decode(d *codec.Decoder, b []byte, i int, 
 	} else {
 		m.ReplicaId = -2
 	}
-	n, i := d.ArrayLen(b, i, form, 3, "Topics")
+
+	n, i := d.ArrayLen(b, i, form, 3, "Topics") // 3 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[OffsetForLeaderEpochRequestOffsetForLeaderTopic](n, &slabs.offsetForLeaderEpochRequestOffsetForLeaderPartitionList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	if version <= 3 {
+	if version <= 3 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 				return d.InElement(i, "Topics", j)
@@ -239,11 +267,14 @@ func (m *OffsetForLeaderEpochRequest) decode(d *codec.Decoder, b []byte, i int, 
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 4.
 func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Topic), "Topic"), m.Topic...)
+
 	b = codec.AppendClassicLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -255,21 +286,25 @@ func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) encodeClassic(e *codec
 		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
 		binary.BigEndian.PutUint32(p[4:], uint32(elem.CurrentLeaderEpoch))
 		binary.BigEndian.PutUint32(p[8:], uint32(elem.LeaderEpoch))
+
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetForLeaderEpochRequestSlabs, groups int) int {
+// decodeClassic is for versions before 4.
+func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetForLeaderEpochRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Topic, "Topic")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 12, "Partitions")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 12, "Partitions") // 12 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetForLeaderEpochRequestOffsetForLeaderPartitionList.Make(n, groups, (len(b)-i)/12)
+		m.Partitions = slabs.offsetForLeaderEpochRequestOffsetForLeaderPartitionList.Make(n, remaining, (len(b)-i)/12)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -282,14 +317,18 @@ func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) decodeClassic(d *codec
 		elem.CurrentLeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[8:]))
 		i += 12
+
 		codec.DropTags(&elem.UnknownTags)
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 4 and later.
 func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Topic), "Topic"), m.Topic...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -301,20 +340,24 @@ func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) encodeFlexible(e *code
 		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
 		binary.BigEndian.PutUint32(p[4:], uint32(elem.CurrentLeaderEpoch))
 		binary.BigEndian.PutUint32(p[8:], uint32(elem.LeaderEpoch))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetForLeaderEpochRequestSlabs, groups int) int {
+// decodeFlexible is for version 4 and later.
+func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetForLeaderEpochRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Topic, "Topic")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "Partitions") // 13 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetForLeaderEpochRequestOffsetForLeaderPartitionList.Make(n, groups, (len(b)-i)/13)
+		m.Partitions = slabs.offsetForLeaderEpochRequestOffsetForLeaderPartitionList.Make(n, remaining, (len(b)-i)/13)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -327,11 +370,13 @@ func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) decodeFlexible(d *code
 		elem.CurrentLeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[8:]))
 		i += 12
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -28,7 +28,7 @@ import (
 //
 //	field           versions  wire type
 //	ThrottleTimeMs  2+        int32
-//	Topics          2+        []OffsetForLeaderTopicResult
+//	Topics          2+        []OffsetForLeaderEpochResponseOffsetForLeaderTopicResult
 type OffsetForLeaderEpochResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -37,7 +37,7 @@ type OffsetForLeaderEpochResponse struct {
 	// Ends of the epochs, grouped by topic.
 	Topics []OffsetForLeaderEpochResponseOffsetForLeaderTopicResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // OffsetForLeaderEpochResponseOffsetForLeaderTopicResult is an element of
@@ -45,7 +45,7 @@ type OffsetForLeaderEpochResponse struct {
 //
 //	field       versions  wire type
 //	Topic       2+        string
-//	Partitions  2+        []EpochEndOffset
+//	Partitions  2+        []OffsetForLeaderEpochResponseEpochEndOffset
 type OffsetForLeaderEpochResponseOffsetForLeaderTopicResult struct {
 	// Name of the topic that this entry describes.
 	//
@@ -55,7 +55,7 @@ type OffsetForLeaderEpochResponseOffsetForLeaderTopicResult struct {
 	// Ends of the epochs in each partition of this topic.
 	Partitions []OffsetForLeaderEpochResponseEpochEndOffset
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // OffsetForLeaderEpochResponseEpochEndOffset is an element of
@@ -89,7 +89,7 @@ type OffsetForLeaderEpochResponseEpochEndOffset struct {
 	// Default -1.
 	EndOffset int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewOffsetForLeaderEpochResponse returns an OffsetForLeaderEpochResponse with
@@ -114,6 +114,17 @@ func (*OffsetForLeaderEpochResponse) Info() kwire.Info { return offsetForLeaderE
 // SetDefaults sets all fields to their defaults.
 func (m *OffsetForLeaderEpochResponse) SetDefaults() { *m = OffsetForLeaderEpochResponse{} }
 
+// FindTopic returns the first element of Topics with the given key, or nil if
+// there is none. It uses linear search.
+func (m *OffsetForLeaderEpochResponse) FindTopic(topic string) *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult {
+	for i := range m.Topics {
+		if e := &m.Topics[i]; e.Topic == topic {
+			return e
+		}
+	}
+	return nil
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *OffsetForLeaderEpochResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 2 || version > 4 {
@@ -134,7 +145,7 @@ func (m *OffsetForLeaderEpochResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *OffsetForLeaderEpochResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 2 || version > 4 {
 		return codec.Unsupported(&offsetForLeaderEpochResponseInfo, version, m == nil)
@@ -177,46 +188,57 @@ func (m *OffsetForLeaderEpochResponseEpochEndOffset) SetDefaults() {
 }
 
 // offsetForLeaderEpochResponseSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type offsetForLeaderEpochResponseSlabs struct {
 	offsetForLeaderEpochResponseEpochEndOffsetList codec.Slab[OffsetForLeaderEpochResponseEpochEndOffset]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *OffsetForLeaderEpochResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 3 {
+	if version <= 3 { // not flexible
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
 		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *OffsetForLeaderEpochResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetForLeaderEpochResponseSlabs) int {
 	form := codec.FormOf(version >= 4)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.ArrayLen(b, i, form, 3, "Topics")
+
+	n, i := d.ArrayLen(b, i, form, 3, "Topics") // 3 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[OffsetForLeaderEpochResponseOffsetForLeaderTopicResult](n, &slabs.offsetForLeaderEpochResponseEpochEndOffsetList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	if version <= 3 {
+	if version <= 3 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 				return d.InElement(i, "Topics", j)
@@ -229,11 +251,14 @@ func (m *OffsetForLeaderEpochResponse) decode(d *codec.Decoder, b []byte, i int,
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 4.
 func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Topic), "Topic"), m.Topic...)
+
 	b = codec.AppendClassicLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -246,21 +271,25 @@ func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) encodeClassic(e
 		binary.BigEndian.PutUint32(p[2:], uint32(elem.Partition))
 		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderEpoch))
 		binary.BigEndian.PutUint64(p[10:], uint64(elem.EndOffset))
+
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetForLeaderEpochResponseSlabs, groups int) int {
+// decodeClassic is for versions before 4.
+func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetForLeaderEpochResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Topic, "Topic")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 18, "Partitions")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 18, "Partitions") // 18 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetForLeaderEpochResponseEpochEndOffsetList.Make(n, groups, (len(b)-i)/18)
+		m.Partitions = slabs.offsetForLeaderEpochResponseEpochEndOffsetList.Make(n, remaining, (len(b)-i)/18)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -274,14 +303,18 @@ func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) decodeClassic(d
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[6:]))
 		elem.EndOffset = int64(binary.BigEndian.Uint64(p[10:]))
 		i += 18
+
 		codec.DropTags(&elem.UnknownTags)
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 4 and later.
 func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Topic), "Topic"), m.Topic...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -294,20 +327,24 @@ func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) encodeFlexible(
 		binary.BigEndian.PutUint32(p[2:], uint32(elem.Partition))
 		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderEpoch))
 		binary.BigEndian.PutUint64(p[10:], uint64(elem.EndOffset))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetForLeaderEpochResponseSlabs, groups int) int {
+// decodeFlexible is for version 4 and later.
+func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetForLeaderEpochResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Topic, "Topic")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "Partitions") // 19 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetForLeaderEpochResponseEpochEndOffsetList.Make(n, groups, (len(b)-i)/19)
+		m.Partitions = slabs.offsetForLeaderEpochResponseEpochEndOffsetList.Make(n, remaining, (len(b)-i)/19)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -321,11 +358,13 @@ func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) decodeFlexible(
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[6:]))
 		elem.EndOffset = int64(binary.BigEndian.Uint64(p[10:]))
 		i += 18
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -48,9 +48,9 @@ import (
 // UNKNOWN_TOPIC_ID (KIP-516).
 //
 //	field           versions  wire type
-//	Responses       3+        []TopicProduceResponse
+//	Responses       3+        []ProduceResponseTopicProduceResponse
 //	ThrottleTimeMs  3+        int32
-//	NodeEndpoints   10+       []NodeEndpoint, tag 0
+//	NodeEndpoints   10+       []ProduceResponseNodeEndpoint, tag 0
 type ProduceResponse struct {
 	// Outcome of the append, one entry per topic written to.
 	Responses []ProduceResponseTopicProduceResponse
@@ -65,7 +65,7 @@ type ProduceResponse struct {
 	// Versions 10+.
 	NodeEndpoints []ProduceResponseNodeEndpoint
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ProduceResponseTopicProduceResponse is an element of
@@ -74,24 +74,24 @@ type ProduceResponse struct {
 //	field               versions  wire type
 //	Name                3-12      string
 //	TopicId             13+       uuid
-//	PartitionResponses  3+        []PartitionProduceResponse
+//	PartitionResponses  3+        []ProduceResponsePartitionProduceResponse
 type ProduceResponseTopicProduceResponse struct {
 	// Name of the topic that this entry describes; later versions send TopicId
 	// instead.
 	//
-	// Versions 3-12 (omitted in others), key of the element.
+	// Versions 3-12 (silently omitted in others), key of the element.
 	Name string
 
 	// UUID of the topic, sent in place of its name; a topic that is deleted and
 	// created again gets a new one (KIP-516).
 	//
-	// Versions 13+ (omitted in others), key of the element.
+	// Versions 13+ (silently omitted in others), key of the element.
 	TopicId kwire.UUID
 
 	// Outcome for each partition of this topic.
 	PartitionResponses []ProduceResponsePartitionProduceResponse
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ProduceResponsePartitionProduceResponse is an element of
@@ -107,9 +107,9 @@ type ProduceResponseTopicProduceResponse struct {
 //	BaseOffset       3+        int64
 //	LogAppendTimeMs  3+        int64
 //	LogStartOffset   5+        int64
-//	RecordErrors     8+        []BatchIndexAndErrorMessage
+//	RecordErrors     8+        []ProduceResponseBatchIndexAndErrorMessage
 //	ErrorMessage     8+        string, nullable
-//	CurrentLeader    10+       LeaderIdAndEpoch, tag 0
+//	CurrentLeader    10+       ProduceResponseLeaderIdAndEpoch, tag 0
 type ProduceResponsePartitionProduceResponse struct {
 	// Partition number within the topic, counted from 0.
 	Index int32
@@ -130,19 +130,19 @@ type ProduceResponsePartitionProduceResponse struct {
 
 	// First offset that the partition's log still holds; -1 when it is unknown.
 	//
-	// Versions 5+ (omitted in others), default -1.
+	// Versions 5+ (silently omitted in others), default -1.
 	LogStartOffset int64
 
 	// Records of the batch that the broker found invalid, because of which it
 	// rejected the batch; empty if the broker cannot identify them (KIP-467).
 	//
-	// Versions 8+ (omitted in others).
+	// Versions 8+ (silently omitted in others).
 	RecordErrors []ProduceResponseBatchIndexAndErrorMessage
 
 	// Why the batch was rejected, as a summary for all its records; null when
 	// the error code is enough (KIP-467).
 	//
-	// Versions 8+ (omitted in others), can be null, default null.
+	// Versions 8+ (silently omitted in others), can be null, default null.
 	ErrorMessage kwire.NullString
 
 	// Leader to produce to from now on, sent with NOT_LEADER_OR_FOLLOWER
@@ -151,7 +151,7 @@ type ProduceResponsePartitionProduceResponse struct {
 	// Versions 10+, nil means all defaults.
 	CurrentLeader *ProduceResponseLeaderIdAndEpoch
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ProduceResponseBatchIndexAndErrorMessage is an element of
@@ -172,7 +172,7 @@ type ProduceResponseBatchIndexAndErrorMessage struct {
 	// Versions 8+, can be null, default null.
 	BatchIndexErrorMessage kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ProduceResponseLeaderIdAndEpoch is the type of
@@ -197,7 +197,7 @@ type ProduceResponseLeaderIdAndEpoch struct {
 	// Versions 10+, default -1.
 	LeaderEpoch int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ProduceResponseNodeEndpoint is an element of ProduceResponse.NodeEndpoints.
@@ -229,7 +229,7 @@ type ProduceResponseNodeEndpoint struct {
 	// Versions 10+, can be null, default null.
 	Rack kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewProduceResponse returns a ProduceResponse with all fields set to their
@@ -252,6 +252,37 @@ func (*ProduceResponse) Info() kwire.Info { return produceResponseInfo }
 // SetDefaults sets all fields to their defaults.
 func (m *ProduceResponse) SetDefaults() { *m = ProduceResponse{} }
 
+// FindResponse returns the first element of Responses with the given key, or
+// nil if there is none. Some versions lack Name or TopicId. If no element
+// matches exactly, such a part of the key is ignored in elements where it has
+// its default, provided that another part matches. It uses linear search.
+func (m *ProduceResponse) FindResponse(name string, topicId kwire.UUID) *ProduceResponseTopicProduceResponse {
+	for i := range m.Responses {
+		if e := &m.Responses[i]; e.Name == name && e.TopicId == topicId {
+			return e
+		}
+	}
+	for i := range m.Responses {
+		if e := &m.Responses[i]; (e.Name == name || e.Name == "") &&
+			(e.TopicId == topicId || e.TopicId == (kwire.UUID{})) &&
+			!(e.Name == "" && e.TopicId == (kwire.UUID{})) {
+			return e
+		}
+	}
+	return nil
+}
+
+// FindNodeEndpoint returns the first element of NodeEndpoints with the given
+// key, or nil if there is none. It uses linear search.
+func (m *ProduceResponse) FindNodeEndpoint(nodeId int32) *ProduceResponseNodeEndpoint {
+	for i := range m.NodeEndpoints {
+		if e := &m.NodeEndpoints[i]; e.NodeId == nodeId {
+			return e
+		}
+	}
+	return nil
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ProduceResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 3 || version > 13 {
@@ -272,7 +303,7 @@ func (m *ProduceResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ProduceResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 3 || version > 13 {
 		return codec.Unsupported(&produceResponseInfo, version, m == nil)
@@ -359,21 +390,24 @@ func NewProduceResponseNodeEndpoint() *ProduceResponseNodeEndpoint {
 // SetDefaults sets all fields to their defaults.
 func (m *ProduceResponseNodeEndpoint) SetDefaults() { *m = ProduceResponseNodeEndpoint{} }
 
-// produceResponseSlabs batches the allocations of nested slices.
+// produceResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type produceResponseSlabs struct {
 	produceResponseBatchIndexAndErrorMessageList codec.Slab[ProduceResponseBatchIndexAndErrorMessage]
 	produceResponseLeaderIdAndEpochList          codec.Slab[ProduceResponseLeaderIdAndEpoch]
 	produceResponsePartitionProduceResponseList  codec.Slab[ProduceResponsePartitionProduceResponse]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ProduceResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 8 {
+	if version <= 8 { // not flexible
 		b = codec.AppendClassicLen(b, len(m.Responses))
 		for j := range m.Responses {
 			if b = m.Responses[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Responses", j)
 			}
 		}
+
 		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 		if len(m.NodeEndpoints) != 0 {
 			return e.NotInVersion("NodeEndpoints")
@@ -383,30 +417,37 @@ func (m *ProduceResponse) encode(e *codec.Encoder, b []byte, version int16) []by
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.AppendCompactLen(b, len(m.Responses))
 	for j := range m.Responses {
 		if b = m.Responses[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Responses", j)
 		}
 	}
+
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 	if version <= 9 {
 		if len(m.NodeEndpoints) != 0 {
 			return e.NotInVersion("NodeEndpoints")
 		}
 	}
+
 	if len(m.NodeEndpoints) != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *ProduceResponse) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if version >= 10 && len(m.NodeEndpoints) != 0 {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if version >= 10 && len(m.NodeEndpoints) != 0 {
 		b, start = e.BeginTag(b, 0)
@@ -421,19 +462,22 @@ func (m *ProduceResponse) encodeTags(e *codec.Encoder, b []byte, version int16) 
 		}
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ProduceResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs) int {
 	form := codec.FormOf(version >= 9)
-	n, i := d.ArrayLen(b, i, form, 2, "Responses")
+	n, i := d.ArrayLen(b, i, form, 2, "Responses") // 2 is a lower bound on an element's size
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = codec.MakeOuter[ProduceResponseTopicProduceResponse](n, &slabs.produceResponsePartitionProduceResponseList)
 	} else if n > len(m.Responses) {
-		clear(m.Responses[len(m.Responses):n])
+		clear(m.Responses[len(m.Responses):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Responses = m.Responses[:n]
-	if version <= 8 {
+	if version <= 8 { // not flexible
 		for j := range m.Responses {
 			if i = m.Responses[j].decodeClassic(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
 				return d.InElement(i, "Responses", j)
@@ -446,25 +490,29 @@ func (m *ProduceResponse) decode(d *codec.Decoder, b []byte, i int, version int1
 			}
 		}
 	}
+
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	if version <= 8 {
 		m.NodeEndpoints = nil
 	}
+
 	if version <= 8 {
 		m.UnknownTags = kwire.Tags{}
 		return i
 	}
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.NodeEndpoints = nil
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *ProduceResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs) int {
 	var found [1]bool
 	var n int
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -475,7 +523,7 @@ func (m *ProduceResponse) decodeTags(d *codec.Decoder, b []byte, i int, version 
 				continue
 			}
 			found[0], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 11, "NodeEndpoints")
+			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 11, "NodeEndpoints") // 11 is a lower bound on an element's size
 			if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
 				m.NodeEndpoints = make([]ProduceResponseNodeEndpoint, n)
 			}
@@ -490,14 +538,17 @@ func (m *ProduceResponse) decodeTags(d *codec.Decoder, b []byte, i int, version 
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.NodeEndpoints = nil
 	}
 	return t.End(d)
 }
 
+// encodeClassic is for versions before 9.
 func (m *ProduceResponseTopicProduceResponse) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendClassicLen(b, len(m.PartitionResponses))
 	if e.Failed() {
 		return b
@@ -507,38 +558,44 @@ func (m *ProduceResponseTopicProduceResponse) encodeClassic(e *codec.Encoder, b 
 			return e.InElement(b, "PartitionResponses", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *ProduceResponseTopicProduceResponse) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs, groups int) int {
+// decodeClassic is for versions before 9.
+func (m *ProduceResponseTopicProduceResponse) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 	m.TopicId = kwire.UUID{}
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 22, "PartitionResponses")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 22, "PartitionResponses") // 22 is a lower bound on an element's size
 	if n > cap(m.PartitionResponses) || m.PartitionResponses == nil {
-		m.PartitionResponses = slabs.produceResponsePartitionProduceResponseList.Make(n, groups, (len(b)-i)/22)
+		m.PartitionResponses = slabs.produceResponsePartitionProduceResponseList.Make(n, remaining, (len(b)-i)/22)
 	} else if n > len(m.PartitionResponses) {
-		clear(m.PartitionResponses[len(m.PartitionResponses):n])
+		clear(m.PartitionResponses[len(m.PartitionResponses):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.PartitionResponses = m.PartitionResponses[:n]
-	partitionResponsesLeft := codec.Groups(groups, len(m.PartitionResponses))
+	partitionResponsesLeft := codec.Groups(remaining, len(m.PartitionResponses))
 	for j := range m.PartitionResponses {
 		if i = m.PartitionResponses[j].decodeClassic(d, b, i, version, slabs, partitionResponsesLeft-j); i < 0 {
 			return d.InElement(i, "PartitionResponses", j)
 		}
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 9 and later.
 func (m *ProduceResponseTopicProduceResponse) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 12 {
 		b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	} else {
 		b = append(b, m.TopicId[:]...)
 	}
+
 	b = codec.AppendCompactLen(b, len(m.PartitionResponses))
 	if e.Failed() {
 		return b
@@ -548,37 +605,43 @@ func (m *ProduceResponseTopicProduceResponse) encodeFlexible(e *codec.Encoder, b
 			return e.InElement(b, "PartitionResponses", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ProduceResponseTopicProduceResponse) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs, groups int) int {
+// decodeFlexible is for version 9 and later.
+func (m *ProduceResponseTopicProduceResponse) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs, remaining int) int {
 	if version <= 12 {
 		i = d.CompactString(b, i, &m.Name, "Name")
 		m.TopicId = kwire.UUID{}
 	} else {
 		m.Name = ""
+
 		if i < 0 || len(b)-i < 16 {
 			return d.ShortRun(b, i, "TopicId:16")
 		}
 		m.TopicId = kwire.UUID(b[i:])
 		i += 16
 	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 33, "PartitionResponses")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 33, "PartitionResponses") // 33 is a lower bound on an element's size
 	if n > cap(m.PartitionResponses) || m.PartitionResponses == nil {
-		m.PartitionResponses = slabs.produceResponsePartitionProduceResponseList.Make(n, groups, (len(b)-i)/33)
+		m.PartitionResponses = slabs.produceResponsePartitionProduceResponseList.Make(n, remaining, (len(b)-i)/33)
 	} else if n > len(m.PartitionResponses) {
-		clear(m.PartitionResponses[len(m.PartitionResponses):n])
+		clear(m.PartitionResponses[len(m.PartitionResponses):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.PartitionResponses = m.PartitionResponses[:n]
-	partitionResponsesLeft := codec.Groups(groups, len(m.PartitionResponses))
+	partitionResponsesLeft := codec.Groups(remaining, len(m.PartitionResponses))
 	for j := range m.PartitionResponses {
 		if i = m.PartitionResponses[j].decodeFlexible(d, b, i, version, slabs, partitionResponsesLeft-j); i < 0 {
 			return d.InElement(i, "PartitionResponses", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 9.
 func (m *ProduceResponsePartitionProduceResponse) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 22)
 	p := b[len(b)-22:]
@@ -586,9 +649,11 @@ func (m *ProduceResponsePartitionProduceResponse) encodeClassic(e *codec.Encoder
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
 	binary.BigEndian.PutUint64(p[6:], uint64(m.BaseOffset))
 	binary.BigEndian.PutUint64(p[14:], uint64(m.LogAppendTimeMs))
+
 	if version >= 5 {
 		b = binary.BigEndian.AppendUint64(b, uint64(m.LogStartOffset))
 	}
+
 	if version >= 8 {
 		b = codec.AppendClassicLen(b, len(m.RecordErrors))
 		for j, list := 0, m.RecordErrors; j < len(list); j++ {
@@ -602,8 +667,10 @@ func (m *ProduceResponsePartitionProduceResponse) encodeClassic(e *codec.Encoder
 				return e.InElement(b, "RecordErrors", j)
 			}
 		}
+
 		b = e.ClassicNullString(b, m.ErrorMessage, "ErrorMessage")
 	}
+
 	if m.CurrentLeader != nil && !m.CurrentLeader.isDefault() {
 		return e.NotInVersion("CurrentLeader")
 	}
@@ -613,7 +680,8 @@ func (m *ProduceResponsePartitionProduceResponse) encodeClassic(e *codec.Encoder
 	return b
 }
 
-func (m *ProduceResponsePartitionProduceResponse) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs, groups int) int {
+// decodeClassic is for versions before 9.
+func (m *ProduceResponsePartitionProduceResponse) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs, remaining int) int {
 	var n int
 	if len(b)-i < 22 {
 		return d.ShortRun(b, i, "Index:4 ErrorCode:2 BaseOffset:8 LogAppendTimeMs:8")
@@ -624,6 +692,7 @@ func (m *ProduceResponsePartitionProduceResponse) decodeClassic(d *codec.Decoder
 	m.BaseOffset = int64(binary.BigEndian.Uint64(p[6:]))
 	m.LogAppendTimeMs = int64(binary.BigEndian.Uint64(p[14:]))
 	i += 22
+
 	if version >= 5 {
 		if len(b)-i < 8 {
 			return d.ShortRun(b, i, "LogStartOffset:8")
@@ -633,10 +702,11 @@ func (m *ProduceResponsePartitionProduceResponse) decodeClassic(d *codec.Decoder
 	} else {
 		m.LogStartOffset = -1
 	}
+
 	if version >= 8 {
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 6, "RecordErrors")
+		n, i = d.ClassicArrayLen(b, i, codec.Classic, 6, "RecordErrors") // 6 is a lower bound on an element's size
 		if n > cap(m.RecordErrors) || m.RecordErrors == nil {
-			m.RecordErrors = slabs.produceResponseBatchIndexAndErrorMessageList.Make(n, groups, (len(b)-i)/6)
+			m.RecordErrors = slabs.produceResponseBatchIndexAndErrorMessageList.Make(n, remaining, (len(b)-i)/6)
 		}
 		m.RecordErrors = m.RecordErrors[:n]
 		for j, list := 0, m.RecordErrors; j < len(list); j++ {
@@ -646,22 +716,26 @@ func (m *ProduceResponsePartitionProduceResponse) decodeClassic(d *codec.Decoder
 			}
 			elem.BatchIndex = int32(binary.BigEndian.Uint32(b[i:]))
 			i += 4
+
 			i = d.ClassicNullString(b, i, &elem.BatchIndexErrorMessage, "BatchIndexErrorMessage")
 			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "RecordErrors", j)
 			}
 		}
+
 		i = d.ClassicNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 	} else {
 		m.RecordErrors = nil
 		m.ErrorMessage = kwire.NullString{}
 	}
+
 	m.CurrentLeader = nil
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 9 and later.
 func (m *ProduceResponsePartitionProduceResponse) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 30)
 	p := b[len(b)-30:]
@@ -670,6 +744,7 @@ func (m *ProduceResponsePartitionProduceResponse) encodeFlexible(e *codec.Encode
 	binary.BigEndian.PutUint64(p[6:], uint64(m.BaseOffset))
 	binary.BigEndian.PutUint64(p[14:], uint64(m.LogAppendTimeMs))
 	binary.BigEndian.PutUint64(p[22:], uint64(m.LogStartOffset))
+
 	b = codec.AppendCompactLen(b, len(m.RecordErrors))
 	for j, list := 0, m.RecordErrors; j < len(list); j++ {
 		elem := &list[j]
@@ -680,24 +755,29 @@ func (m *ProduceResponsePartitionProduceResponse) encodeFlexible(e *codec.Encode
 			return e.InElement(b, "RecordErrors", j)
 		}
 	}
+
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	if version <= 9 {
 		if m.CurrentLeader != nil && !m.CurrentLeader.isDefault() {
 			return e.NotInVersion("CurrentLeader")
 		}
 	}
+
 	if m.CurrentLeader != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *ProduceResponsePartitionProduceResponse) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if version >= 10 && m.CurrentLeader != nil && !m.CurrentLeader.isDefault() {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if version >= 10 && m.CurrentLeader != nil && !m.CurrentLeader.isDefault() {
 		b, start = e.BeginTag(b, 0)
@@ -706,10 +786,12 @@ func (m *ProduceResponsePartitionProduceResponse) encodeTags(e *codec.Encoder, b
 		}
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
-func (m *ProduceResponsePartitionProduceResponse) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs, groups int) int {
+// decodeFlexible is for version 9 and later.
+func (m *ProduceResponsePartitionProduceResponse) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs, remaining int) int {
 	if len(b)-i < 30 {
 		return d.ShortRun(b, i, "Index:4 ErrorCode:2 BaseOffset:8 LogAppendTimeMs:8 LogStartOffset:8")
 	}
@@ -720,9 +802,10 @@ func (m *ProduceResponsePartitionProduceResponse) decodeFlexible(d *codec.Decode
 	m.LogAppendTimeMs = int64(binary.BigEndian.Uint64(p[14:]))
 	m.LogStartOffset = int64(binary.BigEndian.Uint64(p[22:]))
 	i += 30
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "RecordErrors")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "RecordErrors") // 6 is a lower bound on an element's size
 	if n > cap(m.RecordErrors) || m.RecordErrors == nil {
-		m.RecordErrors = slabs.produceResponseBatchIndexAndErrorMessageList.Make(n, groups, (len(b)-i)/6)
+		m.RecordErrors = slabs.produceResponseBatchIndexAndErrorMessageList.Make(n, remaining, (len(b)-i)/6)
 	}
 	m.RecordErrors = m.RecordErrors[:n]
 	for j, list := 0, m.RecordErrors; j < len(list); j++ {
@@ -732,24 +815,29 @@ func (m *ProduceResponsePartitionProduceResponse) decodeFlexible(d *codec.Decode
 		}
 		elem.BatchIndex = int32(binary.BigEndian.Uint32(b[i:]))
 		i += 4
+
 		i = d.CompactNullString(b, i, &elem.BatchIndexErrorMessage, "BatchIndexErrorMessage")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "RecordErrors", j)
 		}
 	}
+
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.CurrentLeader = nil
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
-	return m.decodeTags(d, b, i, version, slabs, groups)
+	return m.decodeTags(d, b, i, version, slabs, remaining)
 }
 
-func (m *ProduceResponsePartitionProduceResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs, groups int) int {
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+func (m *ProduceResponsePartitionProduceResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs, remaining int) int {
 	var found [1]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -761,7 +849,7 @@ func (m *ProduceResponsePartitionProduceResponse) decodeTags(d *codec.Decoder, b
 			}
 			found[0], i = true, t.Start
 			if m.CurrentLeader == nil {
-				m.CurrentLeader = codec.New(&slabs.produceResponseLeaderIdAndEpochList, groups, (len(b)-i)/9)
+				m.CurrentLeader = codec.New(&slabs.produceResponseLeaderIdAndEpochList, remaining, (len(b)-i)/9)
 			}
 			i = d.InField(m.CurrentLeader.decode(d, t.Bytes, i, version), "CurrentLeader")
 			t.Done(i, "CurrentLeader")
@@ -769,6 +857,7 @@ func (m *ProduceResponsePartitionProduceResponse) decodeTags(d *codec.Decoder, b
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.CurrentLeader = nil
 	}
@@ -787,6 +876,7 @@ func (m *ProduceResponseLeaderIdAndEpoch) encode(e *codec.Encoder, b []byte, ver
 	p := b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.LeaderId))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderEpoch))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -798,6 +888,7 @@ func (m *ProduceResponseLeaderIdAndEpoch) decode(d *codec.Decoder, b []byte, i i
 	m.LeaderId = int32(binary.BigEndian.Uint32(p))
 	m.LeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
 	i += 8
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -815,12 +906,15 @@ func (m *ProduceResponseNodeEndpoint) decode(d *codec.Decoder, b []byte, i int, 
 	}
 	m.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	i = d.CompactString(b, i, &m.Host, "Host")
+
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "Port:4")
 	}
 	m.Port = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	i = d.CompactNullString(b, i, &m.Rack, "Rack")
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -40,7 +40,7 @@ type PushTelemetryRequest struct {
 	// compressed with the codec in CompressionType.
 	Metrics []byte
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewPushTelemetryRequest returns a PushTelemetryRequest with all fields set
@@ -63,6 +63,10 @@ func (*PushTelemetryRequest) Info() kwire.Info { return pushTelemetryRequestInfo
 
 // SetDefaults sets all fields to their defaults.
 func (m *PushTelemetryRequest) SetDefaults() { *m = PushTelemetryRequest{} }
+
+// NewResponse returns the response to this request: a PushTelemetryResponse
+// with all fields set to their defaults.
+func (*PushTelemetryRequest) NewResponse() *PushTelemetryResponse { return NewPushTelemetryResponse() }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *PushTelemetryRequest) Encode(dst []byte, version int16) ([]byte, error) {
@@ -96,7 +100,7 @@ func (m *PushTelemetryRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *PushTelemetryRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&pushTelemetryRequestInfo, version, m == nil)
@@ -107,6 +111,7 @@ func (m *PushTelemetryRequest) DecodeWith(src []byte, version int16, flags kwire
 	return d.End(src, i, &pushTelemetryRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *PushTelemetryRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 22)
 	p := b[len(b)-22:]
@@ -114,11 +119,14 @@ func (m *PushTelemetryRequest) encode(e *codec.Encoder, b []byte, version int16)
 	binary.BigEndian.PutUint32(p[16:], uint32(m.SubscriptionId))
 	p[20] = codec.BoolByte(m.Terminating)
 	p[21] = byte(m.CompressionType)
+
 	b = codec.AppendCompactLen(b, len(m.Metrics))
 	b = e.Content(b, m.Metrics)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *PushTelemetryRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ClientInstanceId, i = d.UUID(b, i, "ClientInstanceId")
 	m.SubscriptionId, i = d.Int32(b, i, "SubscriptionId")

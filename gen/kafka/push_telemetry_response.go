@@ -27,7 +27,7 @@ type PushTelemetryResponse struct {
 	// TELEMETRY_TOO_LARGE; 0 means success.
 	ErrorCode kerror.Code
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewPushTelemetryResponse returns a PushTelemetryResponse with all fields set
@@ -70,7 +70,7 @@ func (m *PushTelemetryResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *PushTelemetryResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&pushTelemetryResponseInfo, version, m == nil)
@@ -81,14 +81,18 @@ func (m *PushTelemetryResponse) DecodeWith(src []byte, version int16, flags kwir
 	return d.End(src, i, &pushTelemetryResponseInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *PushTelemetryResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *PushTelemetryResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")

@@ -17,7 +17,7 @@ import (
 //
 //	field    versions  wire type
 //	GroupId  0+        string
-//	Topics   0+        []ReadStateData
+//	Topics   0+        []ReadShareGroupStateRequestReadStateData
 type ReadShareGroupStateRequest struct {
 	// Group ID of the share group (KIP-932).
 	GroupId string
@@ -25,7 +25,7 @@ type ReadShareGroupStateRequest struct {
 	// Share-partitions to load, grouped by topic.
 	Topics []ReadShareGroupStateRequestReadStateData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ReadShareGroupStateRequestReadStateData is an element of
@@ -33,7 +33,7 @@ type ReadShareGroupStateRequest struct {
 //
 //	field       versions  wire type
 //	TopicId     0+        uuid
-//	Partitions  0+        []PartitionData
+//	Partitions  0+        []ReadShareGroupStateRequestPartitionData
 type ReadShareGroupStateRequestReadStateData struct {
 	// UUID of the topic whose share-partitions follow (KIP-932).
 	TopicId kwire.UUID
@@ -41,7 +41,7 @@ type ReadShareGroupStateRequestReadStateData struct {
 	// Share-partitions of this topic whose state is requested.
 	Partitions []ReadShareGroupStateRequestPartitionData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ReadShareGroupStateRequestPartitionData is an element of
@@ -58,7 +58,7 @@ type ReadShareGroupStateRequestPartitionData struct {
 	// epoch lower than the stored one is rejected.
 	LeaderEpoch int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewReadShareGroupStateRequest returns a ReadShareGroupStateRequest with all
@@ -84,6 +84,12 @@ func (*ReadShareGroupStateRequest) Info() kwire.Info { return readShareGroupStat
 // SetDefaults sets all fields to their defaults.
 func (m *ReadShareGroupStateRequest) SetDefaults() { *m = ReadShareGroupStateRequest{} }
 
+// NewResponse returns the response to this request: a
+// ReadShareGroupStateResponse with all fields set to their defaults.
+func (*ReadShareGroupStateRequest) NewResponse() *ReadShareGroupStateResponse {
+	return NewReadShareGroupStateResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ReadShareGroupStateRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -104,7 +110,7 @@ func (m *ReadShareGroupStateRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ReadShareGroupStateRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&readShareGroupStateRequestInfo, version, m == nil)
@@ -142,12 +148,15 @@ func (m *ReadShareGroupStateRequestPartitionData) SetDefaults() {
 }
 
 // readShareGroupStateRequestSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type readShareGroupStateRequestSlabs struct {
 	readShareGroupStateRequestPartitionDataList codec.Slab[ReadShareGroupStateRequestPartitionData]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ReadShareGroupStateRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -157,16 +166,20 @@ func (m *ReadShareGroupStateRequest) encode(e *codec.Encoder, b []byte, version 
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ReadShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[ReadShareGroupStateRequestReadStateData](n, &slabs.readShareGroupStateRequestPartitionDataList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -174,11 +187,13 @@ func (m *ReadShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int, v
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *ReadShareGroupStateRequestReadStateData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
@@ -186,24 +201,27 @@ func (m *ReadShareGroupStateRequestReadStateData) encode(e *codec.Encoder, b []b
 		p := b[len(b)-8:]
 		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
 		binary.BigEndian.PutUint32(p[4:], uint32(elem.LeaderEpoch))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ReadShareGroupStateRequestReadStateData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateRequestSlabs, groups int) int {
+func (m *ReadShareGroupStateRequestReadStateData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateRequestSlabs, remaining int) int {
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "Partitions") // 9 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.readShareGroupStateRequestPartitionDataList.Make(n, groups, (len(b)-i)/9)
+		m.Partitions = slabs.readShareGroupStateRequestPartitionDataList.Make(n, remaining, (len(b)-i)/9)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -215,11 +233,13 @@ func (m *ReadShareGroupStateRequestReadStateData) decode(d *codec.Decoder, b []b
 		elem.Partition = int32(binary.BigEndian.Uint32(p))
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
 		i += 8
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

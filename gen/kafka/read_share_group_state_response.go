@@ -20,12 +20,12 @@ import (
 // epoch has already used it.
 //
 //	field    versions  wire type
-//	Results  0+        []ReadStateResult
+//	Results  0+        []ReadShareGroupStateResponseReadStateResult
 type ReadShareGroupStateResponse struct {
 	// Stored state, grouped by topic.
 	Results []ReadShareGroupStateResponseReadStateResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ReadShareGroupStateResponseReadStateResult is an element of
@@ -33,7 +33,7 @@ type ReadShareGroupStateResponse struct {
 //
 //	field       versions  wire type
 //	TopicId     0+        uuid
-//	Partitions  0+        []PartitionResult
+//	Partitions  0+        []ReadShareGroupStateResponsePartitionResult
 type ReadShareGroupStateResponseReadStateResult struct {
 	// UUID of the topic whose share-partitions follow (KIP-932).
 	TopicId kwire.UUID
@@ -41,7 +41,7 @@ type ReadShareGroupStateResponseReadStateResult struct {
 	// State of each share-partition of this topic.
 	Partitions []ReadShareGroupStateResponsePartitionResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ReadShareGroupStateResponsePartitionResult is an element of
@@ -53,7 +53,7 @@ type ReadShareGroupStateResponseReadStateResult struct {
 //	ErrorMessage  0+        string, nullable
 //	StateEpoch    0+        int32
 //	StartOffset   0+        int64
-//	StateBatches  0+        []StateBatch
+//	StateBatches  0+        []ReadShareGroupStateResponseStateBatch
 type ReadShareGroupStateResponsePartitionResult struct {
 	// Partition number within the topic, counted from 0.
 	Partition int32
@@ -78,7 +78,7 @@ type ReadShareGroupStateResponsePartitionResult struct {
 	// Ranges of records after StartOffset with their delivery state.
 	StateBatches []ReadShareGroupStateResponseStateBatch
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ReadShareGroupStateResponseStateBatch is an element of
@@ -103,7 +103,7 @@ type ReadShareGroupStateResponseStateBatch struct {
 	// How often these records have been handed to a consumer so far.
 	DeliveryCount int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewReadShareGroupStateResponse returns a ReadShareGroupStateResponse with
@@ -148,7 +148,7 @@ func (m *ReadShareGroupStateResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ReadShareGroupStateResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&readShareGroupStateResponseInfo, version, m == nil)
@@ -197,11 +197,13 @@ func (m *ReadShareGroupStateResponseStateBatch) SetDefaults() {
 }
 
 // readShareGroupStateResponseSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type readShareGroupStateResponseSlabs struct {
 	readShareGroupStateResponsePartitionResultList codec.Slab[ReadShareGroupStateResponsePartitionResult]
 	readShareGroupStateResponseStateBatchList      codec.Slab[ReadShareGroupStateResponseStateBatch]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ReadShareGroupStateResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Results))
 	for j := range m.Results {
@@ -209,15 +211,18 @@ func (m *ReadShareGroupStateResponse) encode(e *codec.Encoder, b []byte, version
 			return e.InElement(b, "Results", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ReadShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateResponseSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results") // 18 is a lower bound on an element's size
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = codec.MakeOuter[ReadShareGroupStateResponseReadStateResult](n, &slabs.readShareGroupStateResponsePartitionResultList)
 	} else if n > len(m.Results) {
-		clear(m.Results[len(m.Results):n])
+		clear(m.Results[len(m.Results):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Results = m.Results[:n]
 	for j := range m.Results {
@@ -225,39 +230,44 @@ func (m *ReadShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int, 
 			return d.InElement(i, "Results", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *ReadShareGroupStateResponseReadStateResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j := range m.Partitions {
 		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ReadShareGroupStateResponseReadStateResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateResponseSlabs, groups int) int {
+func (m *ReadShareGroupStateResponseReadStateResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateResponseSlabs, remaining int) int {
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "Partitions") // 21 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.readShareGroupStateResponsePartitionResultList.Make(n, groups, (len(b)-i)/21)
+		m.Partitions = slabs.readShareGroupStateResponsePartitionResultList.Make(n, remaining, (len(b)-i)/21)
 	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n])
+		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -266,11 +276,14 @@ func (m *ReadShareGroupStateResponsePartitionResult) encode(e *codec.Encoder, b 
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.Partition))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
+
 	b = codec.Extend(b, 12)
 	p = b[len(b)-12:]
 	binary.BigEndian.PutUint32(p, uint32(m.StateEpoch))
 	binary.BigEndian.PutUint64(p[4:], uint64(m.StartOffset))
+
 	b = codec.AppendCompactLen(b, len(m.StateBatches))
 	if e.Failed() {
 		return b
@@ -283,16 +296,18 @@ func (m *ReadShareGroupStateResponsePartitionResult) encode(e *codec.Encoder, b 
 		binary.BigEndian.PutUint64(p[8:], uint64(elem.LastOffset))
 		p[16] = byte(elem.DeliveryState)
 		binary.BigEndian.PutUint16(p[17:], uint16(elem.DeliveryCount))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "StateBatches", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ReadShareGroupStateResponsePartitionResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateResponseSlabs, groups int) int {
+func (m *ReadShareGroupStateResponsePartitionResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateResponseSlabs, remaining int) int {
 	if len(b)-i < 6 {
 		return d.ShortRun(b, i, "Partition:4 ErrorCode:2")
 	}
@@ -300,7 +315,9 @@ func (m *ReadShareGroupStateResponsePartitionResult) decode(d *codec.Decoder, b 
 	m.Partition = int32(binary.BigEndian.Uint32(p))
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 	i += 6
+
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
+
 	if i < 0 || len(b)-i < 12 {
 		return d.ShortRun(b, i, "StateEpoch:4 StartOffset:8")
 	}
@@ -308,9 +325,10 @@ func (m *ReadShareGroupStateResponsePartitionResult) decode(d *codec.Decoder, b 
 	m.StateEpoch = int32(binary.BigEndian.Uint32(p))
 	m.StartOffset = int64(binary.BigEndian.Uint64(p[4:]))
 	i += 12
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "StateBatches")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "StateBatches") // 20 is a lower bound on an element's size
 	if n > cap(m.StateBatches) || m.StateBatches == nil {
-		m.StateBatches = slabs.readShareGroupStateResponseStateBatchList.Make(n, groups, (len(b)-i)/20)
+		m.StateBatches = slabs.readShareGroupStateResponseStateBatchList.Make(n, remaining, (len(b)-i)/20)
 	}
 	m.StateBatches = m.StateBatches[:n]
 	for j, list := 0, m.StateBatches; j < len(list); j++ {
@@ -324,11 +342,13 @@ func (m *ReadShareGroupStateResponsePartitionResult) decode(d *codec.Decoder, b 
 		elem.DeliveryState = int8(p[16])
 		elem.DeliveryCount = int16(binary.BigEndian.Uint16(p[17:]))
 		i += 19
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "StateBatches", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

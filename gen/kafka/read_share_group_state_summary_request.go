@@ -20,7 +20,7 @@ import (
 //
 //	field    versions  wire type
 //	GroupId  0+        string
-//	Topics   0+        []ReadStateSummaryData
+//	Topics   0+        []ReadShareGroupStateSummaryRequestReadStateSummaryData
 type ReadShareGroupStateSummaryRequest struct {
 	// Group ID of the share group (KIP-932).
 	GroupId string
@@ -28,7 +28,7 @@ type ReadShareGroupStateSummaryRequest struct {
 	// Share-partitions to summarize, grouped by topic.
 	Topics []ReadShareGroupStateSummaryRequestReadStateSummaryData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ReadShareGroupStateSummaryRequestReadStateSummaryData is an element of
@@ -36,7 +36,7 @@ type ReadShareGroupStateSummaryRequest struct {
 //
 //	field       versions  wire type
 //	TopicId     0+        uuid
-//	Partitions  0+        []PartitionData
+//	Partitions  0+        []ReadShareGroupStateSummaryRequestPartitionData
 type ReadShareGroupStateSummaryRequestReadStateSummaryData struct {
 	// UUID of the topic whose share-partitions follow (KIP-932).
 	TopicId kwire.UUID
@@ -44,7 +44,7 @@ type ReadShareGroupStateSummaryRequestReadStateSummaryData struct {
 	// Share-partitions of this topic whose summary is requested.
 	Partitions []ReadShareGroupStateSummaryRequestPartitionData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ReadShareGroupStateSummaryRequestPartitionData is an element of
@@ -60,7 +60,7 @@ type ReadShareGroupStateSummaryRequestPartitionData struct {
 	// Leader epoch of the partition as far as the requester knows it.
 	LeaderEpoch int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewReadShareGroupStateSummaryRequest returns a
@@ -88,6 +88,12 @@ func (*ReadShareGroupStateSummaryRequest) Info() kwire.Info {
 // SetDefaults sets all fields to their defaults.
 func (m *ReadShareGroupStateSummaryRequest) SetDefaults() { *m = ReadShareGroupStateSummaryRequest{} }
 
+// NewResponse returns the response to this request: a
+// ReadShareGroupStateSummaryResponse with all fields set to their defaults.
+func (*ReadShareGroupStateSummaryRequest) NewResponse() *ReadShareGroupStateSummaryResponse {
+	return NewReadShareGroupStateSummaryResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ReadShareGroupStateSummaryRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 1 {
@@ -108,7 +114,7 @@ func (m *ReadShareGroupStateSummaryRequest) Decode(src []byte, version int16) er
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ReadShareGroupStateSummaryRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&readShareGroupStateSummaryRequestInfo, version, m == nil)
@@ -145,13 +151,16 @@ func (m *ReadShareGroupStateSummaryRequestPartitionData) SetDefaults() {
 	*m = ReadShareGroupStateSummaryRequestPartitionData{}
 }
 
-// readShareGroupStateSummaryRequestSlabs batches the allocations of nested slices.
+// readShareGroupStateSummaryRequestSlabs batches the allocations of nested
+// slices. See [codec.Slab].
 type readShareGroupStateSummaryRequestSlabs struct {
 	readShareGroupStateSummaryRequestPartitionDataList codec.Slab[ReadShareGroupStateSummaryRequestPartitionData]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ReadShareGroupStateSummaryRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -161,16 +170,20 @@ func (m *ReadShareGroupStateSummaryRequest) encode(e *codec.Encoder, b []byte, v
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ReadShareGroupStateSummaryRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateSummaryRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[ReadShareGroupStateSummaryRequestReadStateSummaryData](n, &slabs.readShareGroupStateSummaryRequestPartitionDataList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -178,11 +191,13 @@ func (m *ReadShareGroupStateSummaryRequest) decode(d *codec.Decoder, b []byte, i
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *ReadShareGroupStateSummaryRequestReadStateSummaryData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
@@ -190,24 +205,27 @@ func (m *ReadShareGroupStateSummaryRequestReadStateSummaryData) encode(e *codec.
 		p := b[len(b)-8:]
 		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
 		binary.BigEndian.PutUint32(p[4:], uint32(elem.LeaderEpoch))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ReadShareGroupStateSummaryRequestReadStateSummaryData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateSummaryRequestSlabs, groups int) int {
+func (m *ReadShareGroupStateSummaryRequestReadStateSummaryData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateSummaryRequestSlabs, remaining int) int {
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "Partitions") // 9 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.readShareGroupStateSummaryRequestPartitionDataList.Make(n, groups, (len(b)-i)/9)
+		m.Partitions = slabs.readShareGroupStateSummaryRequestPartitionDataList.Make(n, remaining, (len(b)-i)/9)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -219,11 +237,13 @@ func (m *ReadShareGroupStateSummaryRequestReadStateSummaryData) decode(d *codec.
 		elem.Partition = int32(binary.BigEndian.Uint32(p))
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
 		i += 8
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -19,12 +19,12 @@ import (
 // Version 1 adds DeliveryCompleteCount (KIP-1226).
 //
 //	field    versions  wire type
-//	Results  0+        []ReadStateSummaryResult
+//	Results  0+        []ReadShareGroupStateSummaryResponseReadStateSummaryResult
 type ReadShareGroupStateSummaryResponse struct {
 	// Summaries, grouped by topic.
 	Results []ReadShareGroupStateSummaryResponseReadStateSummaryResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ReadShareGroupStateSummaryResponseReadStateSummaryResult is an element of
@@ -32,7 +32,7 @@ type ReadShareGroupStateSummaryResponse struct {
 //
 //	field       versions  wire type
 //	TopicId     0+        uuid
-//	Partitions  0+        []PartitionResult
+//	Partitions  0+        []ReadShareGroupStateSummaryResponsePartitionResult
 type ReadShareGroupStateSummaryResponseReadStateSummaryResult struct {
 	// UUID of the topic whose share-partitions follow (KIP-932).
 	TopicId kwire.UUID
@@ -40,7 +40,7 @@ type ReadShareGroupStateSummaryResponseReadStateSummaryResult struct {
 	// Summaries of each share-partition of this topic.
 	Partitions []ReadShareGroupStateSummaryResponsePartitionResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ReadShareGroupStateSummaryResponsePartitionResult is an element of
@@ -86,10 +86,10 @@ type ReadShareGroupStateSummaryResponsePartitionResult struct {
 	// Number of offsets at or after StartOffset whose delivery is finished,
 	// used to work out the group's lag (KIP-1226); -1 when unknown.
 	//
-	// Versions 1+ (omitted in others), default -1.
+	// Versions 1+ (silently omitted in others), default -1.
 	DeliveryCompleteCount int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewReadShareGroupStateSummaryResponse returns a
@@ -136,7 +136,7 @@ func (m *ReadShareGroupStateSummaryResponse) Decode(src []byte, version int16) e
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ReadShareGroupStateSummaryResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&readShareGroupStateSummaryResponseInfo, version, m == nil)
@@ -177,11 +177,13 @@ func (m *ReadShareGroupStateSummaryResponsePartitionResult) SetDefaults() {
 	}
 }
 
-// readShareGroupStateSummaryResponseSlabs batches the allocations of nested slices.
+// readShareGroupStateSummaryResponseSlabs batches the allocations of nested
+// slices. See [codec.Slab].
 type readShareGroupStateSummaryResponseSlabs struct {
 	readShareGroupStateSummaryResponsePartitionResultList codec.Slab[ReadShareGroupStateSummaryResponsePartitionResult]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ReadShareGroupStateSummaryResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Results))
 	for j := range m.Results {
@@ -189,15 +191,18 @@ func (m *ReadShareGroupStateSummaryResponse) encode(e *codec.Encoder, b []byte, 
 			return e.InElement(b, "Results", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ReadShareGroupStateSummaryResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateSummaryResponseSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results") // 18 is a lower bound on an element's size
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = codec.MakeOuter[ReadShareGroupStateSummaryResponseReadStateSummaryResult](n, &slabs.readShareGroupStateSummaryResponsePartitionResultList)
 	} else if n > len(m.Results) {
-		clear(m.Results[len(m.Results):n])
+		clear(m.Results[len(m.Results):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Results = m.Results[:n]
 	for j := range m.Results {
@@ -205,11 +210,13 @@ func (m *ReadShareGroupStateSummaryResponse) decode(d *codec.Decoder, b []byte, 
 			return d.InElement(i, "Results", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *ReadShareGroupStateSummaryResponseReadStateSummaryResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
@@ -217,12 +224,15 @@ func (m *ReadShareGroupStateSummaryResponseReadStateSummaryResult) encode(e *cod
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+
 		b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
+
 		b = codec.Extend(b, 16)
 		p = b[len(b)-16:]
 		binary.BigEndian.PutUint32(p, uint32(elem.StateEpoch))
 		binary.BigEndian.PutUint32(p[4:], uint32(elem.LeaderEpoch))
 		binary.BigEndian.PutUint64(p[8:], uint64(elem.StartOffset))
+
 		if version >= 1 {
 			b = binary.BigEndian.AppendUint32(b, uint32(elem.DeliveryCompleteCount))
 		}
@@ -231,18 +241,20 @@ func (m *ReadShareGroupStateSummaryResponseReadStateSummaryResult) encode(e *cod
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ReadShareGroupStateSummaryResponseReadStateSummaryResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateSummaryResponseSlabs, groups int) int {
+func (m *ReadShareGroupStateSummaryResponseReadStateSummaryResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateSummaryResponseSlabs, remaining int) int {
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 24, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 24, "Partitions") // 24 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.readShareGroupStateSummaryResponsePartitionResultList.Make(n, groups, (len(b)-i)/24)
+		m.Partitions = slabs.readShareGroupStateSummaryResponsePartitionResultList.Make(n, remaining, (len(b)-i)/24)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -254,7 +266,9 @@ func (m *ReadShareGroupStateSummaryResponseReadStateSummaryResult) decode(d *cod
 		elem.Partition = int32(binary.BigEndian.Uint32(p))
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 		i += 6
+
 		i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
+
 		if i < 0 || len(b)-i < 16 {
 			return d.InElement(d.ShortRun(b, i, "StateEpoch:4 LeaderEpoch:4 StartOffset:8"), "Partitions", j)
 		}
@@ -263,6 +277,7 @@ func (m *ReadShareGroupStateSummaryResponseReadStateSummaryResult) decode(d *cod
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
 		elem.StartOffset = int64(binary.BigEndian.Uint64(p[8:]))
 		i += 16
+
 		if version >= 1 {
 			if len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "DeliveryCompleteCount:4"), "Partitions", j)
@@ -272,11 +287,13 @@ func (m *ReadShareGroupStateSummaryResponseReadStateSummaryResult) decode(d *cod
 		} else {
 			elem.DeliveryCompleteCount = -1
 		}
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -33,7 +33,7 @@ type RemoveRaftVoterRequest struct {
 	// UUID of the log directory of that voter; it must match the stored one.
 	VoterDirectoryId kwire.UUID
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewRemoveRaftVoterRequest returns a RemoveRaftVoterRequest with all fields
@@ -65,6 +65,12 @@ func (m *RemoveRaftVoterRequest) SetDefaults() {
 	}
 }
 
+// NewResponse returns the response to this request: a RemoveRaftVoterResponse
+// with all fields set to their defaults.
+func (*RemoveRaftVoterRequest) NewResponse() *RemoveRaftVoterResponse {
+	return NewRemoveRaftVoterResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *RemoveRaftVoterRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -85,7 +91,7 @@ func (m *RemoveRaftVoterRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RemoveRaftVoterRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&removeRaftVoterRequestInfo, version, m == nil)
@@ -97,15 +103,20 @@ func (m *RemoveRaftVoterRequest) DecodeWith(src []byte, version int16, flags kwi
 	return d.End(src, i, &removeRaftVoterRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *RemoveRaftVoterRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ClusterId), "ClusterId"), m.ClusterId)
+
 	b = codec.Extend(b, 20)
 	p := b[len(b)-20:]
 	binary.BigEndian.PutUint32(p, uint32(m.VoterId))
 	copy(p[4:], m.VoterDirectoryId[:])
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *RemoveRaftVoterRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactNullString(b, i, &m.ClusterId, "ClusterId")
 	m.VoterId, i = d.Int32(b, i, "VoterId")

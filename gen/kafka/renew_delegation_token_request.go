@@ -34,7 +34,7 @@ type RenewDelegationTokenRequest struct {
 	// of the token. Values below 1 mean the default period.
 	RenewPeriodMs int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewRenewDelegationTokenRequest returns a RenewDelegationTokenRequest with
@@ -59,6 +59,12 @@ func (*RenewDelegationTokenRequest) Info() kwire.Info { return renewDelegationTo
 
 // SetDefaults sets all fields to their defaults.
 func (m *RenewDelegationTokenRequest) SetDefaults() { *m = RenewDelegationTokenRequest{} }
+
+// NewResponse returns the response to this request: a
+// RenewDelegationTokenResponse with all fields set to their defaults.
+func (*RenewDelegationTokenRequest) NewResponse() *RenewDelegationTokenResponse {
+	return NewRenewDelegationTokenResponse()
+}
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *RenewDelegationTokenRequest) Encode(dst []byte, version int16) ([]byte, error) {
@@ -92,7 +98,7 @@ func (m *RenewDelegationTokenRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RenewDelegationTokenRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&renewDelegationTokenRequestInfo, version, m == nil)
@@ -103,8 +109,9 @@ func (m *RenewDelegationTokenRequest) DecodeWith(src []byte, version int16, flag
 	return d.End(src, i, &renewDelegationTokenRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *RenewDelegationTokenRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = codec.AppendClassicLen(b, len(m.Hmac))
 		b = e.Content(b, m.Hmac)
 		b = binary.BigEndian.AppendUint64(b, uint64(m.RenewPeriodMs))
@@ -113,12 +120,16 @@ func (m *RenewDelegationTokenRequest) encode(e *codec.Encoder, b []byte, version
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.AppendCompactLen(b, len(m.Hmac))
 	b = e.Content(b, m.Hmac)
 	b = binary.BigEndian.AppendUint64(b, uint64(m.RenewPeriodMs))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *RenewDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
 	i = d.Bytes(b, i, form, &m.Hmac, "Hmac")

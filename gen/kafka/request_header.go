@@ -47,7 +47,7 @@ type RequestHeader struct {
 	// Can be null, default "".
 	ClientId kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewRequestHeader returns a RequestHeader with all fields set to their
@@ -93,7 +93,7 @@ func (m *RequestHeader) EncodedSize(version int16) (int, error) { return codec.E
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *RequestHeader) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RequestHeader) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&requestHeaderInfo, version, m == nil)
@@ -118,30 +118,37 @@ func (m *RequestHeader) DecodePrefix(src []byte, version int16, flags kwire.Deco
 	return d.EndPrefix(i, &requestHeaderInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *RequestHeader) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = codec.Extend(b, 8)
 		p := b[len(b)-8:]
 		binary.BigEndian.PutUint16(p, uint16(m.RequestApiKey))
 		binary.BigEndian.PutUint16(p[2:], uint16(m.RequestApiVersion))
 		binary.BigEndian.PutUint32(p[4:], uint32(m.CorrelationId))
+
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ClientId), "ClientId"), m.ClientId)
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.Extend(b, 8)
 	p := b[len(b)-8:]
 	binary.BigEndian.PutUint16(p, uint16(m.RequestApiKey))
 	binary.BigEndian.PutUint16(p[2:], uint16(m.RequestApiVersion))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.CorrelationId))
+
 	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ClientId), "ClientId"), m.ClientId)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *RequestHeader) decode(d *codec.Decoder, b []byte, i int, version int16) int {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		if len(b)-i < 8 {
 			return d.ShortRun(b, i, "RequestApiKey:2 RequestApiVersion:2 CorrelationId:4")
 		}
@@ -150,10 +157,13 @@ func (m *RequestHeader) decode(d *codec.Decoder, b []byte, i int, version int16)
 		m.RequestApiVersion = int16(binary.BigEndian.Uint16(p[2:]))
 		m.CorrelationId = int32(binary.BigEndian.Uint32(p[4:]))
 		i += 8
+
 		i = d.ClassicNullString(b, i, &m.ClientId, "ClientId")
 		m.UnknownTags = kwire.Tags{}
 		return i
 	}
+
+	// From here on, the version is flexible.
 	if len(b)-i < 8 {
 		return d.ShortRun(b, i, "RequestApiKey:2 RequestApiVersion:2 CorrelationId:4")
 	}
@@ -162,6 +172,7 @@ func (m *RequestHeader) decode(d *codec.Decoder, b []byte, i int, version int16)
 	m.RequestApiVersion = int16(binary.BigEndian.Uint16(p[2:]))
 	m.CorrelationId = int32(binary.BigEndian.Uint32(p[4:]))
 	i += 8
+
 	i = d.ClassicNullString(b, i, &m.ClientId, "ClientId")
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

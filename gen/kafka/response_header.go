@@ -23,7 +23,7 @@ type ResponseHeader struct {
 	// Number copied from the header of the request that this answers.
 	CorrelationId int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewResponseHeader returns a ResponseHeader with all fields set to their
@@ -65,7 +65,7 @@ func (m *ResponseHeader) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ResponseHeader) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&responseHeaderInfo, version, m == nil)
@@ -88,32 +88,41 @@ func (m *ResponseHeader) DecodePrefix(src []byte, version int16, flags kwire.Dec
 	return d.EndPrefix(i, &responseHeaderInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ResponseHeader) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version == 0 {
+	if version == 0 { // not flexible
 		b = binary.BigEndian.AppendUint32(b, uint32(m.CorrelationId))
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint32(b, uint32(m.CorrelationId))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ResponseHeader) decode(d *codec.Decoder, b []byte, i int, version int16) int {
-	if version == 0 {
+	if version == 0 { // not flexible
 		if len(b)-i < 4 {
 			return d.ShortRun(b, i, "CorrelationId:4")
 		}
 		m.CorrelationId = int32(binary.BigEndian.Uint32(b[i:]))
 		i += 4
+
 		m.UnknownTags = kwire.Tags{}
 		return i
 	}
+
+	// From here on, the version is flexible.
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "CorrelationId:4")
 	}
 	m.CorrelationId = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

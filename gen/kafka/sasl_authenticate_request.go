@@ -24,7 +24,7 @@ type SaslAuthenticateRequest struct {
 	// the protocol.
 	AuthBytes []byte
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewSaslAuthenticateRequest returns a SaslAuthenticateRequest with all fields
@@ -47,6 +47,12 @@ func (*SaslAuthenticateRequest) Info() kwire.Info { return saslAuthenticateReque
 
 // SetDefaults sets all fields to their defaults.
 func (m *SaslAuthenticateRequest) SetDefaults() { *m = SaslAuthenticateRequest{} }
+
+// NewResponse returns the response to this request: a SaslAuthenticateResponse
+// with all fields set to their defaults.
+func (*SaslAuthenticateRequest) NewResponse() *SaslAuthenticateResponse {
+	return NewSaslAuthenticateResponse()
+}
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *SaslAuthenticateRequest) Encode(dst []byte, version int16) ([]byte, error) {
@@ -80,7 +86,7 @@ func (m *SaslAuthenticateRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *SaslAuthenticateRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&saslAuthenticateRequestInfo, version, m == nil)
@@ -91,8 +97,9 @@ func (m *SaslAuthenticateRequest) DecodeWith(src []byte, version int16, flags kw
 	return d.End(src, i, &saslAuthenticateRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *SaslAuthenticateRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = codec.AppendClassicLen(b, len(m.AuthBytes))
 		b = e.Content(b, m.AuthBytes)
 		if !m.UnknownTags.IsEmpty() {
@@ -100,11 +107,15 @@ func (m *SaslAuthenticateRequest) encode(e *codec.Encoder, b []byte, version int
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.AppendCompactLen(b, len(m.AuthBytes))
 	b = e.Content(b, m.AuthBytes)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *SaslAuthenticateRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
 	i = d.Bytes(b, i, form, &m.AuthBytes, "AuthBytes")

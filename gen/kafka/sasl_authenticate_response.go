@@ -47,10 +47,10 @@ type SaslAuthenticateResponse struct {
 	// must authenticate again on the same connection before it ends (KIP-368).
 	// 0 for no limit.
 	//
-	// Versions 1+ (omitted in others).
+	// Versions 1+ (silently omitted in others).
 	SessionLifetimeMs int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewSaslAuthenticateResponse returns a SaslAuthenticateResponse with all
@@ -113,7 +113,7 @@ func (m *SaslAuthenticateResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *SaslAuthenticateResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&saslAuthenticateResponseInfo, version, m == nil)
@@ -125,8 +125,9 @@ func (m *SaslAuthenticateResponse) DecodeWith(src []byte, version int16, flags k
 	return d.End(src, i, &saslAuthenticateResponseInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *SaslAuthenticateResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 1 {
+	if version <= 1 { // not flexible
 		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 		b = codec.AppendClassicLen(b, len(m.AuthBytes))
@@ -139,6 +140,8 @@ func (m *SaslAuthenticateResponse) encode(e *codec.Encoder, b []byte, version in
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	b = codec.AppendCompactLen(b, len(m.AuthBytes))
@@ -147,6 +150,8 @@ func (m *SaslAuthenticateResponse) encode(e *codec.Encoder, b []byte, version in
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *SaslAuthenticateResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")

@@ -48,6 +48,10 @@ func (*SaslHandshakeRequest) Info() kwire.Info { return saslHandshakeRequestInfo
 // SetDefaults sets all fields to their defaults.
 func (m *SaslHandshakeRequest) SetDefaults() { *m = SaslHandshakeRequest{} }
 
+// NewResponse returns the response to this request: a SaslHandshakeResponse
+// with all fields set to their defaults.
+func (*SaslHandshakeRequest) NewResponse() *SaslHandshakeResponse { return NewSaslHandshakeResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *SaslHandshakeRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 1 {
@@ -68,7 +72,7 @@ func (m *SaslHandshakeRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *SaslHandshakeRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&saslHandshakeRequestInfo, version, m == nil)
@@ -80,11 +84,14 @@ func (m *SaslHandshakeRequest) DecodeWith(src []byte, version int16, flags kwire
 	return d.End(src, i, &saslHandshakeRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *SaslHandshakeRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Mechanism), "Mechanism"), m.Mechanism...)
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *SaslHandshakeRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.ClassicString(b, i, &m.Mechanism, "Mechanism")
 	return i

@@ -71,7 +71,7 @@ func (m *SaslHandshakeResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *SaslHandshakeResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&saslHandshakeResponseInfo, version, m == nil)
@@ -83,12 +83,15 @@ func (m *SaslHandshakeResponse) DecodeWith(src []byte, version int16, flags kwir
 	return d.End(src, i, &saslHandshakeResponseInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *SaslHandshakeResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
 	b = e.Strings(b, codec.Classic, m.Mechanisms, "Mechanisms")
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *SaslHandshakeResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.Strings(b, i, codec.Classic, &m.Mechanisms, nil, 1, "Mechanisms")

@@ -31,7 +31,7 @@ import (
 //	MemberId           1+        string, nullable
 //	ShareSessionEpoch  1+        int32
 //	IsRenewAck         2+        bool
-//	Topics             1+        []AcknowledgeTopic
+//	Topics             1+        []ShareAcknowledgeRequestAcknowledgeTopic
 type ShareAcknowledgeRequest struct {
 	// Group ID of the share group (KIP-932).
 	//
@@ -56,7 +56,7 @@ type ShareAcknowledgeRequest struct {
 	// Records to acknowledge, grouped by topic.
 	Topics []ShareAcknowledgeRequestAcknowledgeTopic
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareAcknowledgeRequestAcknowledgeTopic is an element of
@@ -64,7 +64,7 @@ type ShareAcknowledgeRequest struct {
 //
 //	field       versions  wire type
 //	TopicId     1+        uuid
-//	Partitions  1+        []AcknowledgePartition
+//	Partitions  1+        []ShareAcknowledgeRequestAcknowledgePartition
 type ShareAcknowledgeRequestAcknowledgeTopic struct {
 	// UUID of the topic; a topic that is deleted and created again gets a new
 	// one (KIP-516).
@@ -75,7 +75,7 @@ type ShareAcknowledgeRequestAcknowledgeTopic struct {
 	// Records to acknowledge in each partition of this topic.
 	Partitions []ShareAcknowledgeRequestAcknowledgePartition
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareAcknowledgeRequestAcknowledgePartition is an element of
@@ -83,7 +83,7 @@ type ShareAcknowledgeRequestAcknowledgeTopic struct {
 //
 //	field                   versions  wire type
 //	PartitionIndex          1+        int32
-//	AcknowledgementBatches  1+        []AcknowledgementBatch
+//	AcknowledgementBatches  1+        []ShareAcknowledgeRequestAcknowledgementBatch
 type ShareAcknowledgeRequestAcknowledgePartition struct {
 	// Partition number within the topic, counted from 0.
 	//
@@ -93,7 +93,7 @@ type ShareAcknowledgeRequestAcknowledgePartition struct {
 	// Ranges of consecutive offsets that are acknowledged together.
 	AcknowledgementBatches []ShareAcknowledgeRequestAcknowledgementBatch
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareAcknowledgeRequestAcknowledgementBatch is an element of
@@ -115,7 +115,7 @@ type ShareAcknowledgeRequestAcknowledgementBatch struct {
 	// whole range or one per offset.
 	AcknowledgeTypes []int8
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewShareAcknowledgeRequest returns a ShareAcknowledgeRequest with all fields
@@ -147,6 +147,23 @@ func (m *ShareAcknowledgeRequest) SetDefaults() {
 	}
 }
 
+// FindTopic returns the first element of Topics with the given key, or nil if
+// there is none. It uses linear search.
+func (m *ShareAcknowledgeRequest) FindTopic(topicId kwire.UUID) *ShareAcknowledgeRequestAcknowledgeTopic {
+	for i := range m.Topics {
+		if e := &m.Topics[i]; e.TopicId == topicId {
+			return e
+		}
+	}
+	return nil
+}
+
+// NewResponse returns the response to this request: a ShareAcknowledgeResponse
+// with all fields set to their defaults.
+func (*ShareAcknowledgeRequest) NewResponse() *ShareAcknowledgeResponse {
+	return NewShareAcknowledgeResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareAcknowledgeRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 1 || version > 2 {
@@ -167,7 +184,7 @@ func (m *ShareAcknowledgeRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareAcknowledgeRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&shareAcknowledgeRequestInfo, version, m == nil)
@@ -190,6 +207,17 @@ func NewShareAcknowledgeRequestAcknowledgeTopic() *ShareAcknowledgeRequestAcknow
 // SetDefaults sets all fields to their defaults.
 func (m *ShareAcknowledgeRequestAcknowledgeTopic) SetDefaults() {
 	*m = ShareAcknowledgeRequestAcknowledgeTopic{}
+}
+
+// FindPartition returns the first element of Partitions with the given key, or
+// nil if there is none. It uses linear search.
+func (m *ShareAcknowledgeRequestAcknowledgeTopic) FindPartition(partitionIndex int32) *ShareAcknowledgeRequestAcknowledgePartition {
+	for i := range m.Partitions {
+		if e := &m.Partitions[i]; e.PartitionIndex == partitionIndex {
+			return e
+		}
+	}
+	return nil
 }
 
 // NewShareAcknowledgeRequestAcknowledgePartition returns a
@@ -216,13 +244,15 @@ func (m *ShareAcknowledgeRequestAcknowledgementBatch) SetDefaults() {
 	*m = ShareAcknowledgeRequestAcknowledgementBatch{}
 }
 
-// shareAcknowledgeRequestSlabs batches the allocations of nested slices.
+// shareAcknowledgeRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type shareAcknowledgeRequestSlabs struct {
 	int8s                                           codec.Slab[int8]
 	shareAcknowledgeRequestAcknowledgePartitionList codec.Slab[ShareAcknowledgeRequestAcknowledgePartition]
 	shareAcknowledgeRequestAcknowledgementBatchList codec.Slab[ShareAcknowledgeRequestAcknowledgementBatch]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ShareAcknowledgeRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.CompactNullString(b, m.GroupId, "GroupId")
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.MemberId), "MemberId"), m.MemberId)
@@ -232,6 +262,7 @@ func (m *ShareAcknowledgeRequest) encode(e *codec.Encoder, b []byte, version int
 	} else if m.IsRenewAck {
 		return e.NotInVersion("IsRenewAck")
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -241,9 +272,12 @@ func (m *ShareAcknowledgeRequest) encode(e *codec.Encoder, b []byte, version int
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ShareAcknowledgeRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareAcknowledgeRequestSlabs) int {
 	i = d.CompactNullString(b, i, &m.GroupId, "GroupId")
 	i = d.CompactNullString(b, i, &m.MemberId, "MemberId")
@@ -253,11 +287,12 @@ func (m *ShareAcknowledgeRequest) decode(d *codec.Decoder, b []byte, i int, vers
 	} else {
 		m.IsRenewAck = false
 	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[ShareAcknowledgeRequestAcknowledgeTopic](n, &slabs.shareAcknowledgeRequestAcknowledgePartitionList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -265,44 +300,50 @@ func (m *ShareAcknowledgeRequest) decode(d *codec.Decoder, b []byte, i int, vers
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *ShareAcknowledgeRequestAcknowledgeTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j := range m.Partitions {
 		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ShareAcknowledgeRequestAcknowledgeTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareAcknowledgeRequestSlabs, groups int) int {
+func (m *ShareAcknowledgeRequestAcknowledgeTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareAcknowledgeRequestSlabs, remaining int) int {
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Partitions") // 6 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.shareAcknowledgeRequestAcknowledgePartitionList.Make(n, groups, (len(b)-i)/6)
+		m.Partitions = slabs.shareAcknowledgeRequestAcknowledgePartitionList.Make(n, remaining, (len(b)-i)/6)
 	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n])
+		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *ShareAcknowledgeRequestAcknowledgePartition) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.PartitionIndex))
+
 	b = codec.AppendCompactLen(b, len(m.AcknowledgementBatches))
 	for j, list := 0, m.AcknowledgementBatches; j < len(list); j++ {
 		elem := &list[j]
@@ -310,30 +351,33 @@ func (m *ShareAcknowledgeRequestAcknowledgePartition) encode(e *codec.Encoder, b
 		p := b[len(b)-16:]
 		binary.BigEndian.PutUint64(p, uint64(elem.FirstOffset))
 		binary.BigEndian.PutUint64(p[8:], uint64(elem.LastOffset))
+
 		b = codec.AppendInts(b, codec.Compact, elem.AcknowledgeTypes)
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "AcknowledgementBatches", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ShareAcknowledgeRequestAcknowledgePartition) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareAcknowledgeRequestSlabs, groups int) int {
+func (m *ShareAcknowledgeRequestAcknowledgePartition) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareAcknowledgeRequestSlabs, remaining int) int {
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "PartitionIndex:4")
 	}
 	m.PartitionIndex = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AcknowledgementBatches")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AcknowledgementBatches") // 18 is a lower bound on an element's size
 	if n > cap(m.AcknowledgementBatches) || m.AcknowledgementBatches == nil {
-		m.AcknowledgementBatches = slabs.shareAcknowledgeRequestAcknowledgementBatchList.Make(n, groups, (len(b)-i)/18)
+		m.AcknowledgementBatches = slabs.shareAcknowledgeRequestAcknowledgementBatchList.Make(n, remaining, (len(b)-i)/18)
 	} else if n > len(m.AcknowledgementBatches) {
-		clear(m.AcknowledgementBatches[len(m.AcknowledgementBatches):n])
+		clear(m.AcknowledgementBatches[len(m.AcknowledgementBatches):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.AcknowledgementBatches = m.AcknowledgementBatches[:n]
-	acknowledgementBatchesLeft := codec.Groups(groups, len(m.AcknowledgementBatches))
+	acknowledgementBatchesLeft := codec.Groups(remaining, len(m.AcknowledgementBatches))
 	for j, list := 0, m.AcknowledgementBatches; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
@@ -343,12 +387,14 @@ func (m *ShareAcknowledgeRequestAcknowledgePartition) decode(d *codec.Decoder, b
 		elem.FirstOffset = int64(binary.BigEndian.Uint64(p))
 		elem.LastOffset = int64(binary.BigEndian.Uint64(p[8:]))
 		i += 16
+
 		i = codec.Ints(d, b, i, codec.Compact, &elem.AcknowledgeTypes, &slabs.int8s, acknowledgementBatchesLeft-j, "AcknowledgeTypes")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "AcknowledgementBatches", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

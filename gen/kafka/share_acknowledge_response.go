@@ -29,8 +29,8 @@ import (
 //	ErrorCode                 1+        int16
 //	ErrorMessage              1+        string, nullable
 //	AcquisitionLockTimeoutMs  2+        int32
-//	Responses                 1+        []ShareAcknowledgeTopicResponse
-//	NodeEndpoints             1+        []NodeEndpoint
+//	Responses                 1+        []ShareAcknowledgeResponseTopicResponse
+//	NodeEndpoints             1+        []ShareAcknowledgeResponseNodeEndpoint
 type ShareAcknowledgeResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -49,7 +49,7 @@ type ShareAcknowledgeResponse struct {
 	// Time in milliseconds for which acquired and renewed records stay locked
 	// to the consumer.
 	//
-	// Versions 2+ (omitted in others).
+	// Versions 2+ (silently omitted in others).
 	AcquisitionLockTimeoutMs int32
 
 	// Outcome of the acknowledgements, grouped by topic.
@@ -59,7 +59,7 @@ type ShareAcknowledgeResponse struct {
 	// need to request metadata.
 	NodeEndpoints []ShareAcknowledgeResponseNodeEndpoint
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareAcknowledgeResponseTopicResponse is an element of
@@ -67,7 +67,7 @@ type ShareAcknowledgeResponse struct {
 //
 //	field       versions  wire type
 //	TopicId     1+        uuid
-//	Partitions  1+        []PartitionData
+//	Partitions  1+        []ShareAcknowledgeResponsePartitionData
 type ShareAcknowledgeResponseTopicResponse struct {
 	// UUID of the topic; a topic that is deleted and created again gets a new
 	// one (KIP-516).
@@ -78,7 +78,7 @@ type ShareAcknowledgeResponseTopicResponse struct {
 	// Outcome for each partition of this topic.
 	Partitions []ShareAcknowledgeResponsePartitionData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareAcknowledgeResponsePartitionData is an element of
@@ -88,7 +88,7 @@ type ShareAcknowledgeResponseTopicResponse struct {
 //	PartitionIndex  1+        int32
 //	ErrorCode       1+        int16
 //	ErrorMessage    1+        string, nullable
-//	CurrentLeader   1+        LeaderIdAndEpoch
+//	CurrentLeader   1+        ShareAcknowledgeResponseLeaderIdAndEpoch
 type ShareAcknowledgeResponsePartitionData struct {
 	// Partition number within the topic, counted from 0.
 	PartitionIndex int32
@@ -107,7 +107,7 @@ type ShareAcknowledgeResponsePartitionData struct {
 	// error NOT_LEADER_OR_FOLLOWER.
 	CurrentLeader ShareAcknowledgeResponseLeaderIdAndEpoch
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareAcknowledgeResponseLeaderIdAndEpoch is the type of
@@ -124,7 +124,7 @@ type ShareAcknowledgeResponseLeaderIdAndEpoch struct {
 	// Epoch of that leadership, raised at every change of leader.
 	LeaderEpoch int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareAcknowledgeResponseNodeEndpoint is an element of
@@ -153,7 +153,7 @@ type ShareAcknowledgeResponseNodeEndpoint struct {
 	// Can be null, default null.
 	Rack kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewShareAcknowledgeResponse returns a ShareAcknowledgeResponse with all
@@ -176,6 +176,28 @@ func (*ShareAcknowledgeResponse) Info() kwire.Info { return shareAcknowledgeResp
 // SetDefaults sets all fields to their defaults.
 func (m *ShareAcknowledgeResponse) SetDefaults() { *m = ShareAcknowledgeResponse{} }
 
+// FindResponse returns the first element of Responses with the given key, or
+// nil if there is none. It uses linear search.
+func (m *ShareAcknowledgeResponse) FindResponse(topicId kwire.UUID) *ShareAcknowledgeResponseTopicResponse {
+	for i := range m.Responses {
+		if e := &m.Responses[i]; e.TopicId == topicId {
+			return e
+		}
+	}
+	return nil
+}
+
+// FindNodeEndpoint returns the first element of NodeEndpoints with the given
+// key, or nil if there is none. It uses linear search.
+func (m *ShareAcknowledgeResponse) FindNodeEndpoint(nodeId int32) *ShareAcknowledgeResponseNodeEndpoint {
+	for i := range m.NodeEndpoints {
+		if e := &m.NodeEndpoints[i]; e.NodeId == nodeId {
+			return e
+		}
+	}
+	return nil
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareAcknowledgeResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 1 || version > 2 {
@@ -196,7 +218,7 @@ func (m *ShareAcknowledgeResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareAcknowledgeResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&shareAcknowledgeResponseInfo, version, m == nil)
@@ -254,20 +276,24 @@ func (m *ShareAcknowledgeResponseNodeEndpoint) SetDefaults() {
 	*m = ShareAcknowledgeResponseNodeEndpoint{}
 }
 
-// shareAcknowledgeResponseSlabs batches the allocations of nested slices.
+// shareAcknowledgeResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type shareAcknowledgeResponseSlabs struct {
 	shareAcknowledgeResponsePartitionDataList codec.Slab[ShareAcknowledgeResponsePartitionData]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ShareAcknowledgeResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	if version >= 2 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.AcquisitionLockTimeoutMs))
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Responses))
 	if e.Failed() {
 		return b
@@ -277,6 +303,7 @@ func (m *ShareAcknowledgeResponse) encode(e *codec.Encoder, b []byte, version in
 			return e.InElement(b, "Responses", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.NodeEndpoints))
 	for j, list := 0, m.NodeEndpoints; j < len(list); j++ {
 		elem := &list[j]
@@ -289,9 +316,12 @@ func (m *ShareAcknowledgeResponse) encode(e *codec.Encoder, b []byte, version in
 			return e.InElement(b, "NodeEndpoints", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ShareAcknowledgeResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareAcknowledgeResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
@@ -301,11 +331,12 @@ func (m *ShareAcknowledgeResponse) decode(d *codec.Decoder, b []byte, i int, ver
 	} else {
 		m.AcquisitionLockTimeoutMs = 0
 	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Responses")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Responses") // 18 is a lower bound on an element's size
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = codec.MakeOuter[ShareAcknowledgeResponseTopicResponse](n, &slabs.shareAcknowledgeResponsePartitionDataList)
 	} else if n > len(m.Responses) {
-		clear(m.Responses[len(m.Responses):n])
+		clear(m.Responses[len(m.Responses):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Responses = m.Responses[:n]
 	for j := range m.Responses {
@@ -313,7 +344,8 @@ func (m *ShareAcknowledgeResponse) decode(d *codec.Decoder, b []byte, i int, ver
 			return d.InElement(i, "Responses", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 11, "NodeEndpoints")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 11, "NodeEndpoints") // 11 is a lower bound on an element's size
 	if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
 		m.NodeEndpoints = make([]ShareAcknowledgeResponseNodeEndpoint, n)
 	}
@@ -325,42 +357,49 @@ func (m *ShareAcknowledgeResponse) decode(d *codec.Decoder, b []byte, i int, ver
 		}
 		elem.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
 		i += 4
+
 		i = d.CompactString(b, i, &elem.Host, "Host")
+
 		if i < 0 || len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "Port:4"), "NodeEndpoints", j)
 		}
 		elem.Port = int32(binary.BigEndian.Uint32(b[i:]))
 		i += 4
+
 		i = d.CompactNullString(b, i, &elem.Rack, "Rack")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "NodeEndpoints", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *ShareAcknowledgeResponseTopicResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j := range m.Partitions {
 		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ShareAcknowledgeResponseTopicResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareAcknowledgeResponseSlabs, groups int) int {
+func (m *ShareAcknowledgeResponseTopicResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareAcknowledgeResponseSlabs, remaining int) int {
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 17, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 17, "Partitions") // 17 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.shareAcknowledgeResponsePartitionDataList.Make(n, groups, (len(b)-i)/17)
+		m.Partitions = slabs.shareAcknowledgeResponsePartitionDataList.Make(n, remaining, (len(b)-i)/17)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j := range m.Partitions {
@@ -368,6 +407,7 @@ func (m *ShareAcknowledgeResponseTopicResponse) decode(d *codec.Decoder, b []byt
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -376,6 +416,7 @@ func (m *ShareAcknowledgeResponsePartitionData) encode(e *codec.Encoder, b []byt
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.PartitionIndex))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	if !e.Failed() {
 		b = e.InField(m.CurrentLeader.encode(e, b, version), "CurrentLeader")
@@ -391,6 +432,7 @@ func (m *ShareAcknowledgeResponsePartitionData) decode(d *codec.Decoder, b []byt
 	m.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 	i += 6
+
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 	if i >= 0 {
 		i = d.InField(m.CurrentLeader.decode(d, b, i, version), "CurrentLeader")
@@ -403,6 +445,7 @@ func (m *ShareAcknowledgeResponseLeaderIdAndEpoch) encode(e *codec.Encoder, b []
 	p := b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.LeaderId))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderEpoch))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -414,5 +457,6 @@ func (m *ShareAcknowledgeResponseLeaderIdAndEpoch) decode(d *codec.Decoder, b []
 	m.LeaderId = int32(binary.BigEndian.Uint32(p))
 	m.LeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
 	i += 8
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -37,8 +37,8 @@ import (
 //	BatchSize            1+        int32
 //	ShareAcquireMode     2+        int8
 //	IsRenewAck           2+        bool
-//	Topics               1+        []FetchTopic
-//	ForgottenTopicsData  1+        []ForgottenTopic
+//	Topics               1+        []ShareFetchRequestFetchTopic
+//	ForgottenTopicsData  1+        []ShareFetchRequestForgottenTopic
 type ShareFetchRequest struct {
 	// Group ID of the share group (KIP-932).
 	//
@@ -70,16 +70,21 @@ type ShareFetchRequest struct {
 
 	// Maximum number of records that the consumer wants. It may be exceeded to
 	// keep record batches whole, unless ShareAcquireMode is 1.
+	//
+	// The default, 0, silently fetches nothing. Set a limit such as 500.
 	MaxRecords int32
 
 	// Preferred number of records in one entry of AcquiredRecords of the
 	// response.
+	//
+	// With the default, 0, the response has a range that ends before it starts.
+	// Set it to MaxRecords.
 	BatchSize int32
 
 	// How strictly MaxRecords limits what is acquired (KIP-1206): 0 prefers
 	// whole record batches, 1 never exceeds the limit.
 	//
-	// Versions 2+ (omitted in others).
+	// Versions 2+ (silently omitted in others).
 	ShareAcquireMode int8
 
 	// True when AcknowledgeTypes contain the value 4 (renew). The request then
@@ -96,14 +101,14 @@ type ShareFetchRequest struct {
 	// Topics with partitions that the session no longer needs.
 	ForgottenTopicsData []ShareFetchRequestForgottenTopic
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareFetchRequestFetchTopic is an element of ShareFetchRequest.Topics.
 //
 //	field       versions  wire type
 //	TopicId     1+        uuid
-//	Partitions  1+        []FetchPartition
+//	Partitions  1+        []ShareFetchRequestFetchPartition
 type ShareFetchRequestFetchTopic struct {
 	// UUID of the topic; a topic that is deleted and created again gets a new
 	// one (KIP-516).
@@ -114,7 +119,7 @@ type ShareFetchRequestFetchTopic struct {
 	// Partitions of this topic to read or to acknowledge in.
 	Partitions []ShareFetchRequestFetchPartition
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareFetchRequestFetchPartition is an element of
@@ -122,7 +127,7 @@ type ShareFetchRequestFetchTopic struct {
 //
 //	field                   versions  wire type
 //	PartitionIndex          1+        int32
-//	AcknowledgementBatches  1+        []AcknowledgementBatch
+//	AcknowledgementBatches  1+        []ShareFetchRequestAcknowledgementBatch
 type ShareFetchRequestFetchPartition struct {
 	// Partition number within the topic, counted from 0.
 	//
@@ -133,7 +138,7 @@ type ShareFetchRequestFetchPartition struct {
 	// there is nothing to acknowledge.
 	AcknowledgementBatches []ShareFetchRequestAcknowledgementBatch
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareFetchRequestAcknowledgementBatch is an element of
@@ -155,7 +160,7 @@ type ShareFetchRequestAcknowledgementBatch struct {
 	// whole range or one per offset.
 	AcknowledgeTypes []int8
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareFetchRequestForgottenTopic is an element of
@@ -172,7 +177,7 @@ type ShareFetchRequestForgottenTopic struct {
 	// Numbers of the partitions that the session no longer includes.
 	Partitions []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewShareFetchRequest returns a ShareFetchRequest with all fields set to
@@ -205,6 +210,21 @@ func (m *ShareFetchRequest) SetDefaults() {
 	}
 }
 
+// FindTopic returns the first element of Topics with the given key, or nil if
+// there is none. It uses linear search.
+func (m *ShareFetchRequest) FindTopic(topicId kwire.UUID) *ShareFetchRequestFetchTopic {
+	for i := range m.Topics {
+		if e := &m.Topics[i]; e.TopicId == topicId {
+			return e
+		}
+	}
+	return nil
+}
+
+// NewResponse returns the response to this request: a ShareFetchResponse with
+// all fields set to their defaults.
+func (*ShareFetchRequest) NewResponse() *ShareFetchResponse { return NewShareFetchResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareFetchRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 1 || version > 2 {
@@ -225,7 +245,7 @@ func (m *ShareFetchRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareFetchRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&shareFetchRequestInfo, version, m == nil)
@@ -246,6 +266,17 @@ func NewShareFetchRequestFetchTopic() *ShareFetchRequestFetchTopic {
 
 // SetDefaults sets all fields to their defaults.
 func (m *ShareFetchRequestFetchTopic) SetDefaults() { *m = ShareFetchRequestFetchTopic{} }
+
+// FindPartition returns the first element of Partitions with the given key, or
+// nil if there is none. It uses linear search.
+func (m *ShareFetchRequestFetchTopic) FindPartition(partitionIndex int32) *ShareFetchRequestFetchPartition {
+	for i := range m.Partitions {
+		if e := &m.Partitions[i]; e.PartitionIndex == partitionIndex {
+			return e
+		}
+	}
+	return nil
+}
 
 // NewShareFetchRequestFetchPartition returns a ShareFetchRequestFetchPartition
 // with all fields set to their defaults.
@@ -276,7 +307,8 @@ func NewShareFetchRequestForgottenTopic() *ShareFetchRequestForgottenTopic {
 // SetDefaults sets all fields to their defaults.
 func (m *ShareFetchRequestForgottenTopic) SetDefaults() { *m = ShareFetchRequestForgottenTopic{} }
 
-// shareFetchRequestSlabs batches the allocations of nested slices.
+// shareFetchRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type shareFetchRequestSlabs struct {
 	int32s                                    codec.Slab[int32]
 	int8s                                     codec.Slab[int8]
@@ -284,9 +316,11 @@ type shareFetchRequestSlabs struct {
 	shareFetchRequestFetchPartitionList       codec.Slab[ShareFetchRequestFetchPartition]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ShareFetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.CompactNullString(b, m.GroupId, "GroupId")
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.MemberId), "MemberId"), m.MemberId)
+
 	b = codec.Extend(b, 24)
 	p := b[len(b)-24:]
 	binary.BigEndian.PutUint32(p, uint32(m.ShareSessionEpoch))
@@ -295,6 +329,7 @@ func (m *ShareFetchRequest) encode(e *codec.Encoder, b []byte, version int16) []
 	binary.BigEndian.PutUint32(p[12:], uint32(m.MaxBytes))
 	binary.BigEndian.PutUint32(p[16:], uint32(m.MaxRecords))
 	binary.BigEndian.PutUint32(p[20:], uint32(m.BatchSize))
+
 	if version >= 2 {
 		b = codec.Extend(b, 2)
 		p = b[len(b)-2:]
@@ -303,6 +338,7 @@ func (m *ShareFetchRequest) encode(e *codec.Encoder, b []byte, version int16) []
 	} else if m.IsRenewAck {
 		return e.NotInVersion("IsRenewAck")
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -312,20 +348,24 @@ func (m *ShareFetchRequest) encode(e *codec.Encoder, b []byte, version int16) []
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.ForgottenTopicsData))
 	for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
 		elem := &list[j]
 		b = append(b, elem.TopicId[:]...)
 		b = codec.AppendCompactInt32s(b, elem.Partitions)
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "ForgottenTopicsData", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ShareFetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareFetchRequestSlabs) int {
 	i = d.CompactNullString(b, i, &m.GroupId, "GroupId")
 	i = d.CompactNullString(b, i, &m.MemberId, "MemberId")
@@ -342,11 +382,12 @@ func (m *ShareFetchRequest) decode(d *codec.Decoder, b []byte, i int, version in
 		m.ShareAcquireMode = 0
 		m.IsRenewAck = false
 	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[ShareFetchRequestFetchTopic](n, &slabs.shareFetchRequestFetchPartitionList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -354,11 +395,12 @@ func (m *ShareFetchRequest) decode(d *codec.Decoder, b []byte, i int, version in
 			return d.InElement(i, "Topics", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "ForgottenTopicsData")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "ForgottenTopicsData") // 18 is a lower bound on an element's size
 	if n > cap(m.ForgottenTopicsData) || m.ForgottenTopicsData == nil {
 		m.ForgottenTopicsData = make([]ShareFetchRequestForgottenTopic, n)
 	} else if n > len(m.ForgottenTopicsData) {
-		clear(m.ForgottenTopicsData[len(m.ForgottenTopicsData):n])
+		clear(m.ForgottenTopicsData[len(m.ForgottenTopicsData):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.ForgottenTopicsData = m.ForgottenTopicsData[:n]
 	for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
@@ -368,51 +410,58 @@ func (m *ShareFetchRequest) decode(d *codec.Decoder, b []byte, i int, version in
 		}
 		elem.TopicId = kwire.UUID(b[i:])
 		i += 16
+
 		i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.ForgottenTopicsData)-j, "Partitions")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "ForgottenTopicsData", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *ShareFetchRequestFetchTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j := range m.Partitions {
 		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ShareFetchRequestFetchTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareFetchRequestSlabs, groups int) int {
+func (m *ShareFetchRequestFetchTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareFetchRequestSlabs, remaining int) int {
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Partitions") // 6 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.shareFetchRequestFetchPartitionList.Make(n, groups, (len(b)-i)/6)
+		m.Partitions = slabs.shareFetchRequestFetchPartitionList.Make(n, remaining, (len(b)-i)/6)
 	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n])
+		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *ShareFetchRequestFetchPartition) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.PartitionIndex))
+
 	b = codec.AppendCompactLen(b, len(m.AcknowledgementBatches))
 	for j, list := 0, m.AcknowledgementBatches; j < len(list); j++ {
 		elem := &list[j]
@@ -420,30 +469,33 @@ func (m *ShareFetchRequestFetchPartition) encode(e *codec.Encoder, b []byte, ver
 		p := b[len(b)-16:]
 		binary.BigEndian.PutUint64(p, uint64(elem.FirstOffset))
 		binary.BigEndian.PutUint64(p[8:], uint64(elem.LastOffset))
+
 		b = codec.AppendInts(b, codec.Compact, elem.AcknowledgeTypes)
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "AcknowledgementBatches", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ShareFetchRequestFetchPartition) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareFetchRequestSlabs, groups int) int {
+func (m *ShareFetchRequestFetchPartition) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareFetchRequestSlabs, remaining int) int {
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "PartitionIndex:4")
 	}
 	m.PartitionIndex = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AcknowledgementBatches")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AcknowledgementBatches") // 18 is a lower bound on an element's size
 	if n > cap(m.AcknowledgementBatches) || m.AcknowledgementBatches == nil {
-		m.AcknowledgementBatches = slabs.shareFetchRequestAcknowledgementBatchList.Make(n, groups, (len(b)-i)/18)
+		m.AcknowledgementBatches = slabs.shareFetchRequestAcknowledgementBatchList.Make(n, remaining, (len(b)-i)/18)
 	} else if n > len(m.AcknowledgementBatches) {
-		clear(m.AcknowledgementBatches[len(m.AcknowledgementBatches):n])
+		clear(m.AcknowledgementBatches[len(m.AcknowledgementBatches):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.AcknowledgementBatches = m.AcknowledgementBatches[:n]
-	acknowledgementBatchesLeft := codec.Groups(groups, len(m.AcknowledgementBatches))
+	acknowledgementBatchesLeft := codec.Groups(remaining, len(m.AcknowledgementBatches))
 	for j, list := 0, m.AcknowledgementBatches; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
@@ -453,12 +505,14 @@ func (m *ShareFetchRequestFetchPartition) decode(d *codec.Decoder, b []byte, i i
 		elem.FirstOffset = int64(binary.BigEndian.Uint64(p))
 		elem.LastOffset = int64(binary.BigEndian.Uint64(p[8:]))
 		i += 16
+
 		i = codec.Ints(d, b, i, codec.Compact, &elem.AcknowledgeTypes, &slabs.int8s, acknowledgementBatchesLeft-j, "AcknowledgeTypes")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "AcknowledgementBatches", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

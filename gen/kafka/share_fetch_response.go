@@ -29,8 +29,8 @@ import (
 //	ErrorCode                 1+        int16
 //	ErrorMessage              1+        string, nullable
 //	AcquisitionLockTimeoutMs  1+        int32
-//	Responses                 1+        []ShareFetchableTopicResponse
-//	NodeEndpoints             1+        []NodeEndpoint
+//	Responses                 1+        []ShareFetchResponseShareFetchableTopicResponse
+//	NodeEndpoints             1+        []ShareFetchResponseNodeEndpoint
 type ShareFetchResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -57,7 +57,7 @@ type ShareFetchResponse struct {
 	// need to request metadata.
 	NodeEndpoints []ShareFetchResponseNodeEndpoint
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareFetchResponseShareFetchableTopicResponse is an element of
@@ -65,7 +65,7 @@ type ShareFetchResponse struct {
 //
 //	field       versions  wire type
 //	TopicId     1+        uuid
-//	Partitions  1+        []PartitionData
+//	Partitions  1+        []ShareFetchResponsePartitionData
 type ShareFetchResponseShareFetchableTopicResponse struct {
 	// UUID of the topic; a topic that is deleted and created again gets a new
 	// one (KIP-516).
@@ -76,7 +76,7 @@ type ShareFetchResponseShareFetchableTopicResponse struct {
 	// Records and results of acknowledgements for each partition of this topic.
 	Partitions []ShareFetchResponsePartitionData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareFetchResponsePartitionData is an element of
@@ -88,9 +88,9 @@ type ShareFetchResponseShareFetchableTopicResponse struct {
 //	ErrorMessage             1+        string, nullable
 //	AcknowledgeErrorCode     1+        int16
 //	AcknowledgeErrorMessage  1+        string, nullable
-//	CurrentLeader            1+        LeaderIdAndEpoch
+//	CurrentLeader            1+        ShareFetchResponseLeaderIdAndEpoch
 //	Records                  1+        records
-//	AcquiredRecords          1+        []AcquiredRecords
+//	AcquiredRecords          1+        []ShareFetchResponseAcquiredRecords
 type ShareFetchResponsePartitionData struct {
 	// Partition number within the topic, counted from 0.
 	PartitionIndex int32
@@ -127,7 +127,7 @@ type ShareFetchResponsePartitionData struct {
 	// should process.
 	AcquiredRecords []ShareFetchResponseAcquiredRecords
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareFetchResponseLeaderIdAndEpoch is the type of
@@ -144,7 +144,7 @@ type ShareFetchResponseLeaderIdAndEpoch struct {
 	// Epoch of that leadership, raised at every change of leader.
 	LeaderEpoch int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareFetchResponseAcquiredRecords is an element of
@@ -165,7 +165,7 @@ type ShareFetchResponseAcquiredRecords struct {
 	// time.
 	DeliveryCount int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareFetchResponseNodeEndpoint is an element of
@@ -194,7 +194,7 @@ type ShareFetchResponseNodeEndpoint struct {
 	// Can be null, default null.
 	Rack kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewShareFetchResponse returns a ShareFetchResponse with all fields set to
@@ -216,6 +216,28 @@ func (*ShareFetchResponse) Info() kwire.Info { return shareFetchResponseInfo }
 
 // SetDefaults sets all fields to their defaults.
 func (m *ShareFetchResponse) SetDefaults() { *m = ShareFetchResponse{} }
+
+// FindResponse returns the first element of Responses with the given key, or
+// nil if there is none. It uses linear search.
+func (m *ShareFetchResponse) FindResponse(topicId kwire.UUID) *ShareFetchResponseShareFetchableTopicResponse {
+	for i := range m.Responses {
+		if e := &m.Responses[i]; e.TopicId == topicId {
+			return e
+		}
+	}
+	return nil
+}
+
+// FindNodeEndpoint returns the first element of NodeEndpoints with the given
+// key, or nil if there is none. It uses linear search.
+func (m *ShareFetchResponse) FindNodeEndpoint(nodeId int32) *ShareFetchResponseNodeEndpoint {
+	for i := range m.NodeEndpoints {
+		if e := &m.NodeEndpoints[i]; e.NodeId == nodeId {
+			return e
+		}
+	}
+	return nil
+}
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareFetchResponse) Encode(dst []byte, version int16) ([]byte, error) {
@@ -249,7 +271,7 @@ func (m *ShareFetchResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareFetchResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&shareFetchResponseInfo, version, m == nil)
@@ -309,19 +331,23 @@ func NewShareFetchResponseNodeEndpoint() *ShareFetchResponseNodeEndpoint {
 // SetDefaults sets all fields to their defaults.
 func (m *ShareFetchResponseNodeEndpoint) SetDefaults() { *m = ShareFetchResponseNodeEndpoint{} }
 
-// shareFetchResponseSlabs batches the allocations of nested slices.
+// shareFetchResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type shareFetchResponseSlabs struct {
 	shareFetchResponseAcquiredRecordsList codec.Slab[ShareFetchResponseAcquiredRecords]
 	shareFetchResponsePartitionDataList   codec.Slab[ShareFetchResponsePartitionData]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ShareFetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	b = binary.BigEndian.AppendUint32(b, uint32(m.AcquisitionLockTimeoutMs))
+
 	b = codec.AppendCompactLen(b, len(m.Responses))
 	if e.Failed() {
 		return b
@@ -331,6 +357,7 @@ func (m *ShareFetchResponse) encode(e *codec.Encoder, b []byte, version int16) [
 			return e.InElement(b, "Responses", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.NodeEndpoints))
 	for j, list := 0, m.NodeEndpoints; j < len(list); j++ {
 		elem := &list[j]
@@ -343,19 +370,23 @@ func (m *ShareFetchResponse) encode(e *codec.Encoder, b []byte, version int16) [
 			return e.InElement(b, "NodeEndpoints", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ShareFetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareFetchResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 	m.AcquisitionLockTimeoutMs, i = d.Int32(b, i, "AcquisitionLockTimeoutMs")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Responses")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Responses") // 18 is a lower bound on an element's size
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = codec.MakeOuter[ShareFetchResponseShareFetchableTopicResponse](n, &slabs.shareFetchResponsePartitionDataList)
 	} else if n > len(m.Responses) {
-		clear(m.Responses[len(m.Responses):n])
+		clear(m.Responses[len(m.Responses):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Responses = m.Responses[:n]
 	for j := range m.Responses {
@@ -363,7 +394,8 @@ func (m *ShareFetchResponse) decode(d *codec.Decoder, b []byte, i int, version i
 			return d.InElement(i, "Responses", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 11, "NodeEndpoints")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 11, "NodeEndpoints") // 11 is a lower bound on an element's size
 	if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
 		m.NodeEndpoints = make([]ShareFetchResponseNodeEndpoint, n)
 	}
@@ -375,52 +407,60 @@ func (m *ShareFetchResponse) decode(d *codec.Decoder, b []byte, i int, version i
 		}
 		elem.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
 		i += 4
+
 		i = d.CompactString(b, i, &elem.Host, "Host")
+
 		if i < 0 || len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "Port:4"), "NodeEndpoints", j)
 		}
 		elem.Port = int32(binary.BigEndian.Uint32(b[i:]))
 		i += 4
+
 		i = d.CompactNullString(b, i, &elem.Rack, "Rack")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "NodeEndpoints", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *ShareFetchResponseShareFetchableTopicResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j := range m.Partitions {
 		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ShareFetchResponseShareFetchableTopicResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareFetchResponseSlabs, groups int) int {
+func (m *ShareFetchResponseShareFetchableTopicResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareFetchResponseSlabs, remaining int) int {
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 22, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 22, "Partitions") // 22 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.shareFetchResponsePartitionDataList.Make(n, groups, (len(b)-i)/22)
+		m.Partitions = slabs.shareFetchResponsePartitionDataList.Make(n, remaining, (len(b)-i)/22)
 	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n])
+		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -429,6 +469,7 @@ func (m *ShareFetchResponsePartitionData) encode(e *codec.Encoder, b []byte, ver
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.PartitionIndex))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	b = binary.BigEndian.AppendUint16(b, uint16(m.AcknowledgeErrorCode))
 	b = e.CompactNullString(b, m.AcknowledgeErrorMessage, "AcknowledgeErrorMessage")
@@ -437,6 +478,7 @@ func (m *ShareFetchResponsePartitionData) encode(e *codec.Encoder, b []byte, ver
 	}
 	b = codec.AppendCompactLen(b, len(m.Records))
 	b = e.Content(b, m.Records)
+
 	b = codec.AppendCompactLen(b, len(m.AcquiredRecords))
 	if e.Failed() {
 		return b
@@ -448,16 +490,18 @@ func (m *ShareFetchResponsePartitionData) encode(e *codec.Encoder, b []byte, ver
 		binary.BigEndian.PutUint64(p, uint64(elem.FirstOffset))
 		binary.BigEndian.PutUint64(p[8:], uint64(elem.LastOffset))
 		binary.BigEndian.PutUint16(p[16:], uint16(elem.DeliveryCount))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "AcquiredRecords", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ShareFetchResponsePartitionData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareFetchResponseSlabs, groups int) int {
+func (m *ShareFetchResponsePartitionData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareFetchResponseSlabs, remaining int) int {
 	if len(b)-i < 6 {
 		return d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2")
 	}
@@ -465,20 +509,24 @@ func (m *ShareFetchResponsePartitionData) decode(d *codec.Decoder, b []byte, i i
 	m.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 	i += 6
+
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
+
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "AcknowledgeErrorCode:2")
 	}
 	m.AcknowledgeErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 	i += 2
+
 	i = d.CompactNullString(b, i, &m.AcknowledgeErrorMessage, "AcknowledgeErrorMessage")
 	if i >= 0 {
 		i = d.InField(m.CurrentLeader.decode(d, b, i, version), "CurrentLeader")
 	}
 	i = d.CompactBytes(b, i, codec.Compact, &m.Records, "Records")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "AcquiredRecords")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "AcquiredRecords") // 19 is a lower bound on an element's size
 	if n > cap(m.AcquiredRecords) || m.AcquiredRecords == nil {
-		m.AcquiredRecords = slabs.shareFetchResponseAcquiredRecordsList.Make(n, groups, (len(b)-i)/19)
+		m.AcquiredRecords = slabs.shareFetchResponseAcquiredRecordsList.Make(n, remaining, (len(b)-i)/19)
 	}
 	m.AcquiredRecords = m.AcquiredRecords[:n]
 	for j, list := 0, m.AcquiredRecords; j < len(list); j++ {
@@ -491,12 +539,14 @@ func (m *ShareFetchResponsePartitionData) decode(d *codec.Decoder, b []byte, i i
 		elem.LastOffset = int64(binary.BigEndian.Uint64(p[8:]))
 		elem.DeliveryCount = int16(binary.BigEndian.Uint16(p[16:]))
 		i += 18
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "AcquiredRecords", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -505,6 +555,7 @@ func (m *ShareFetchResponseLeaderIdAndEpoch) encode(e *codec.Encoder, b []byte, 
 	p := b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.LeaderId))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderEpoch))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -516,5 +567,6 @@ func (m *ShareFetchResponseLeaderIdAndEpoch) decode(d *codec.Decoder, b []byte, 
 	m.LeaderId = int32(binary.BigEndian.Uint32(p))
 	m.LeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
 	i += 8
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

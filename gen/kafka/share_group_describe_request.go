@@ -28,7 +28,7 @@ type ShareGroupDescribeRequest struct {
 	// (KIP-430).
 	IncludeAuthorizedOperations bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewShareGroupDescribeRequest returns a ShareGroupDescribeRequest with all
@@ -52,6 +52,12 @@ func (*ShareGroupDescribeRequest) Info() kwire.Info { return shareGroupDescribeR
 // SetDefaults sets all fields to their defaults.
 func (m *ShareGroupDescribeRequest) SetDefaults() { *m = ShareGroupDescribeRequest{} }
 
+// NewResponse returns the response to this request: a
+// ShareGroupDescribeResponse with all fields set to their defaults.
+func (*ShareGroupDescribeRequest) NewResponse() *ShareGroupDescribeResponse {
+	return NewShareGroupDescribeResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareGroupDescribeRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 1 {
@@ -72,7 +78,7 @@ func (m *ShareGroupDescribeRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareGroupDescribeRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 1 {
 		return codec.Unsupported(&shareGroupDescribeRequestInfo, version, m == nil)
@@ -84,12 +90,15 @@ func (m *ShareGroupDescribeRequest) DecodeWith(src []byte, version int16, flags 
 	return d.End(src, i, &shareGroupDescribeRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ShareGroupDescribeRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.Strings(b, codec.Compact, m.GroupIds, "GroupIds")
 	b = append(b, codec.BoolByte(m.IncludeAuthorizedOperations))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ShareGroupDescribeRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.Strings(b, i, codec.Compact, &m.GroupIds, nil, 1, "GroupIds")
 	m.IncludeAuthorizedOperations, i = d.Bool(b, i, "IncludeAuthorizedOperations")

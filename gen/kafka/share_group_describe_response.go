@@ -23,7 +23,7 @@ import (
 //
 //	field           versions  wire type
 //	ThrottleTimeMs  1+        int32
-//	Groups          1+        []DescribedGroup
+//	Groups          1+        []ShareGroupDescribeResponseDescribedGroup
 type ShareGroupDescribeResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -32,7 +32,7 @@ type ShareGroupDescribeResponse struct {
 	// Requested groups, one entry for each.
 	Groups []ShareGroupDescribeResponseDescribedGroup
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareGroupDescribeResponseDescribedGroup is an element of
@@ -50,7 +50,7 @@ type ShareGroupDescribeResponse struct {
 //	GroupEpoch            1+        int32
 //	AssignmentEpoch       1+        int32
 //	AssignorName          1+        string
-//	Members               1+        []Member
+//	Members               1+        []ShareGroupDescribeResponseMember
 //	AuthorizedOperations  1+        int32
 type ShareGroupDescribeResponseDescribedGroup struct {
 	// Error code for this group, for instance GROUP_ID_NOT_FOUND; 0 means
@@ -93,7 +93,7 @@ type ShareGroupDescribeResponseDescribedGroup struct {
 	// Default -2147483648.
 	AuthorizedOperations int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareGroupDescribeResponseMember is an element of
@@ -106,7 +106,7 @@ type ShareGroupDescribeResponseDescribedGroup struct {
 //	ClientId              1+        string
 //	ClientHost            1+        string
 //	SubscribedTopicNames  1+        []string
-//	Assignment            1+        Assignment
+//	Assignment            1+        ShareGroupDescribeResponseAssignment
 type ShareGroupDescribeResponseMember struct {
 	// UUID that the consumer chose for itself as member of the share group.
 	MemberId string
@@ -133,7 +133,7 @@ type ShareGroupDescribeResponseMember struct {
 	// the same ones.
 	Assignment ShareGroupDescribeResponseAssignment
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareGroupDescribeResponseTopicPartitions is an element of
@@ -154,19 +154,19 @@ type ShareGroupDescribeResponseTopicPartitions struct {
 	// Numbers of the partitions in this topic that are assigned.
 	Partitions []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareGroupDescribeResponseAssignment is the type of
 // ShareGroupDescribeResponseMember.Assignment.
 //
 //	field            versions  wire type
-//	TopicPartitions  1+        []TopicPartitions
+//	TopicPartitions  1+        []ShareGroupDescribeResponseTopicPartitions
 type ShareGroupDescribeResponseAssignment struct {
 	// Assigned share-partitions, grouped by topic.
 	TopicPartitions []ShareGroupDescribeResponseTopicPartitions
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewShareGroupDescribeResponse returns a ShareGroupDescribeResponse with all
@@ -211,7 +211,7 @@ func (m *ShareGroupDescribeResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareGroupDescribeResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 1 {
 		return codec.Unsupported(&shareGroupDescribeResponseInfo, version, m == nil)
@@ -273,6 +273,7 @@ func (m *ShareGroupDescribeResponseAssignment) SetDefaults() {
 }
 
 // shareGroupDescribeResponseSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type shareGroupDescribeResponseSlabs struct {
 	int32s                                        codec.Slab[int32]
 	shareGroupDescribeResponseMemberList          codec.Slab[ShareGroupDescribeResponseMember]
@@ -280,24 +281,30 @@ type shareGroupDescribeResponseSlabs struct {
 	strings                                       codec.Slab[string]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ShareGroupDescribeResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.Groups))
 	for j := range m.Groups {
 		if b = m.Groups[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Groups", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ShareGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareGroupDescribeResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups") // 20 is a lower bound on an element's size
 	if n > cap(m.Groups) || m.Groups == nil {
 		m.Groups = codec.MakeOuter[ShareGroupDescribeResponseDescribedGroup](n, &slabs.shareGroupDescribeResponseMemberList)
 	} else if n > len(m.Groups) {
-		clear(m.Groups[len(m.Groups):n])
+		clear(m.Groups[len(m.Groups):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Groups = m.Groups[:n]
 	for j := range m.Groups {
@@ -305,6 +312,7 @@ func (m *ShareGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int, v
 			return d.InElement(i, "Groups", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -313,11 +321,14 @@ func (m *ShareGroupDescribeResponseDescribedGroup) encode(e *codec.Encoder, b []
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = append(e.CompactStringLen(b, len(m.GroupState), "GroupState"), m.GroupState...)
+
 	b = codec.Extend(b, 8)
 	p := b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.GroupEpoch))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.AssignmentEpoch))
+
 	b = append(e.CompactStringLen(b, len(m.AssignorName), "AssignorName"), m.AssignorName...)
+
 	b = codec.AppendCompactLen(b, len(m.Members))
 	if e.Failed() {
 		return b
@@ -327,19 +338,22 @@ func (m *ShareGroupDescribeResponseDescribedGroup) encode(e *codec.Encoder, b []
 			return e.InElement(b, "Members", j)
 		}
 	}
+
 	b = binary.BigEndian.AppendUint32(b, uint32(m.AuthorizedOperations))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ShareGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareGroupDescribeResponseSlabs, groups int) int {
+func (m *ShareGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareGroupDescribeResponseSlabs, remaining int) int {
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 	i += 2
+
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 	i = d.CompactString(b, i, &m.GroupState, "GroupState")
+
 	if i < 0 || len(b)-i < 8 {
 		return d.ShortRun(b, i, "GroupEpoch:4 AssignmentEpoch:4")
 	}
@@ -347,25 +361,29 @@ func (m *ShareGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b []
 	m.GroupEpoch = int32(binary.BigEndian.Uint32(p))
 	m.AssignmentEpoch = int32(binary.BigEndian.Uint32(p[4:]))
 	i += 8
+
 	i = d.CompactString(b, i, &m.AssignorName, "AssignorName")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 12, "Members")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 12, "Members") // 12 is a lower bound on an element's size
 	if n > cap(m.Members) || m.Members == nil {
-		m.Members = slabs.shareGroupDescribeResponseMemberList.Make(n, groups, (len(b)-i)/12)
+		m.Members = slabs.shareGroupDescribeResponseMemberList.Make(n, remaining, (len(b)-i)/12)
 	} else if n > len(m.Members) {
-		clear(m.Members[len(m.Members):n])
+		clear(m.Members[len(m.Members):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Members = m.Members[:n]
-	membersLeft := codec.Groups(groups, len(m.Members))
+	membersLeft := codec.Groups(remaining, len(m.Members))
 	for j := range m.Members {
 		if i = m.Members[j].decode(d, b, i, version, slabs, membersLeft-j); i < 0 {
 			return d.InElement(i, "Members", j)
 		}
 	}
+
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "AuthorizedOperations:4")
 	}
 	m.AuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -382,19 +400,21 @@ func (m *ShareGroupDescribeResponseMember) encode(e *codec.Encoder, b []byte, ve
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ShareGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareGroupDescribeResponseSlabs, groups int) int {
+func (m *ShareGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareGroupDescribeResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.MemberId, "MemberId")
 	i = d.CompactNullString(b, i, &m.RackId, "RackId")
+
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "MemberEpoch:4")
 	}
 	m.MemberEpoch = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	i = d.CompactString(b, i, &m.ClientId, "ClientId")
 	i = d.CompactString(b, i, &m.ClientHost, "ClientHost")
-	i = d.Strings(b, i, codec.Compact, &m.SubscribedTopicNames, &slabs.strings, groups, "SubscribedTopicNames")
+	i = d.Strings(b, i, codec.Compact, &m.SubscribedTopicNames, &slabs.strings, remaining, "SubscribedTopicNames")
 	if i >= 0 {
-		i = d.InField(m.Assignment.decode(d, b, i, version, slabs, groups), "Assignment")
+		i = d.InField(m.Assignment.decode(d, b, i, version, slabs, remaining), "Assignment")
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
@@ -411,18 +431,19 @@ func (m *ShareGroupDescribeResponseAssignment) encode(e *codec.Encoder, b []byte
 			return e.InElement(b, "TopicPartitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *ShareGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareGroupDescribeResponseSlabs, groups int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "TopicPartitions")
+func (m *ShareGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareGroupDescribeResponseSlabs, remaining int) int {
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "TopicPartitions") // 19 is a lower bound on an element's size
 	if n > cap(m.TopicPartitions) || m.TopicPartitions == nil {
-		m.TopicPartitions = slabs.shareGroupDescribeResponseTopicPartitionsList.Make(n, groups, (len(b)-i)/19)
+		m.TopicPartitions = slabs.shareGroupDescribeResponseTopicPartitionsList.Make(n, remaining, (len(b)-i)/19)
 	} else if n > len(m.TopicPartitions) {
-		clear(m.TopicPartitions[len(m.TopicPartitions):n])
+		clear(m.TopicPartitions[len(m.TopicPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.TopicPartitions = m.TopicPartitions[:n]
-	topicPartitionsLeft := codec.Groups(groups, len(m.TopicPartitions))
+	topicPartitionsLeft := codec.Groups(remaining, len(m.TopicPartitions))
 	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
@@ -430,13 +451,15 @@ func (m *ShareGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []byte
 		}
 		elem.TopicId = kwire.UUID(b[i:])
 		i += 16
+
 		i = d.CompactString(b, i, &elem.TopicName, "TopicName")
 		i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, topicPartitionsLeft-j, "Partitions")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "TopicPartitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -50,7 +50,7 @@ type ShareGroupHeartbeatRequest struct {
 	// Can be null, default null.
 	SubscribedTopicNames []string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewShareGroupHeartbeatRequest returns a ShareGroupHeartbeatRequest with all
@@ -76,6 +76,12 @@ func (*ShareGroupHeartbeatRequest) Info() kwire.Info { return shareGroupHeartbea
 // SetDefaults sets all fields to their defaults.
 func (m *ShareGroupHeartbeatRequest) SetDefaults() { *m = ShareGroupHeartbeatRequest{} }
 
+// NewResponse returns the response to this request: a
+// ShareGroupHeartbeatResponse with all fields set to their defaults.
+func (*ShareGroupHeartbeatRequest) NewResponse() *ShareGroupHeartbeatResponse {
+	return NewShareGroupHeartbeatResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ShareGroupHeartbeatRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 1 {
@@ -96,7 +102,7 @@ func (m *ShareGroupHeartbeatRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareGroupHeartbeatRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 1 {
 		return codec.Unsupported(&shareGroupHeartbeatRequestInfo, version, m == nil)
@@ -108,6 +114,7 @@ func (m *ShareGroupHeartbeatRequest) DecodeWith(src []byte, version int16, flags
 	return d.End(src, i, &shareGroupHeartbeatRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ShareGroupHeartbeatRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
@@ -117,6 +124,8 @@ func (m *ShareGroupHeartbeatRequest) encode(e *codec.Encoder, b []byte, version 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ShareGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 	i = d.CompactString(b, i, &m.MemberId, "MemberId")

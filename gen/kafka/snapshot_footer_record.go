@@ -19,7 +19,7 @@ type SnapshotFooterRecord struct {
 	// Schema version of the rest of the record.
 	Version int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewSnapshotFooterRecord returns a SnapshotFooterRecord with all fields set
@@ -61,7 +61,7 @@ func (m *SnapshotFooterRecord) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *SnapshotFooterRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&snapshotFooterRecordInfo, version, m == nil)
@@ -72,11 +72,14 @@ func (m *SnapshotFooterRecord) DecodeWith(src []byte, version int16, flags kwire
 	return d.End(src, i, &snapshotFooterRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *SnapshotFooterRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.Version))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *SnapshotFooterRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Version, i = d.Int16(b, i, "Version")
 	return d.UnknownTags(b, i, &m.UnknownTags)

@@ -24,7 +24,7 @@ type SnapshotHeaderRecord struct {
 	// the log, in milliseconds since 1970.
 	LastContainedLogTimestamp int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewSnapshotHeaderRecord returns a SnapshotHeaderRecord with all fields set
@@ -66,7 +66,7 @@ func (m *SnapshotHeaderRecord) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *SnapshotHeaderRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&snapshotHeaderRecordInfo, version, m == nil)
@@ -77,14 +77,18 @@ func (m *SnapshotHeaderRecord) DecodeWith(src []byte, version int16, flags kwire
 	return d.End(src, i, &snapshotHeaderRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *SnapshotHeaderRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 10)
 	p := b[len(b)-10:]
 	binary.BigEndian.PutUint16(p, uint16(m.Version))
 	binary.BigEndian.PutUint64(p[2:], uint64(m.LastContainedLogTimestamp))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *SnapshotHeaderRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Version, i = d.Int16(b, i, "Version")
 	m.LastContainedLogTimestamp, i = d.Int64(b, i, "LastContainedLogTimestamp")

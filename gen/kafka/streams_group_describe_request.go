@@ -34,7 +34,7 @@ type StreamsGroupDescribeRequest struct {
 	// Versions 1+.
 	IncludeTopologyDescription bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewStreamsGroupDescribeRequest returns a StreamsGroupDescribeRequest with
@@ -60,6 +60,12 @@ func (*StreamsGroupDescribeRequest) Info() kwire.Info { return streamsGroupDescr
 // SetDefaults sets all fields to their defaults.
 func (m *StreamsGroupDescribeRequest) SetDefaults() { *m = StreamsGroupDescribeRequest{} }
 
+// NewResponse returns the response to this request: a
+// StreamsGroupDescribeResponse with all fields set to their defaults.
+func (*StreamsGroupDescribeRequest) NewResponse() *StreamsGroupDescribeResponse {
+	return NewStreamsGroupDescribeResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupDescribeRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 1 {
@@ -80,7 +86,7 @@ func (m *StreamsGroupDescribeRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupDescribeRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&streamsGroupDescribeRequestInfo, version, m == nil)
@@ -92,6 +98,7 @@ func (m *StreamsGroupDescribeRequest) DecodeWith(src []byte, version int16, flag
 	return d.End(src, i, &streamsGroupDescribeRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *StreamsGroupDescribeRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.Strings(b, codec.Compact, m.GroupIds, "GroupIds")
 	b = append(b, codec.BoolByte(m.IncludeAuthorizedOperations))
@@ -103,6 +110,8 @@ func (m *StreamsGroupDescribeRequest) encode(e *codec.Encoder, b []byte, version
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupDescribeRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.Strings(b, i, codec.Compact, &m.GroupIds, nil, 1, "GroupIds")
 	m.IncludeAuthorizedOperations, i = d.Bool(b, i, "IncludeAuthorizedOperations")

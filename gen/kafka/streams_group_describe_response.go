@@ -20,7 +20,7 @@ import (
 //
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
-//	Groups          0+        []DescribedGroup
+//	Groups          0+        []StreamsGroupDescribeResponseDescribedGroup
 type StreamsGroupDescribeResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -29,7 +29,7 @@ type StreamsGroupDescribeResponse struct {
 	// Requested groups, one entry for each.
 	Groups []StreamsGroupDescribeResponseDescribedGroup
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupDescribeResponseDescribedGroup is an element of
@@ -46,10 +46,10 @@ type StreamsGroupDescribeResponse struct {
 //	GroupState                 0+        string
 //	GroupEpoch                 0+        int32
 //	AssignmentEpoch            0+        int32
-//	Topology                   0+        Topology, nullable
-//	Members                    0+        []Member
+//	Topology                   0+        StreamsGroupDescribeResponseTopology, nullable
+//	Members                    0+        []StreamsGroupDescribeResponseMember
 //	AuthorizedOperations       0+        int32
-//	TopologyDescription        1+        TopologyDescription, nullable
+//	TopologyDescription        1+        StreamsGroupDescribeResponseTopologyDescription, nullable
 //	TopologyDescriptionStatus  1+        int8
 //	AssignorName               1+        string, nullable
 type StreamsGroupDescribeResponseDescribedGroup struct {
@@ -111,10 +111,10 @@ type StreamsGroupDescribeResponseDescribedGroup struct {
 	// differ from that of the current assignment (KIP-1357); null with an
 	// error.
 	//
-	// Versions 1+ (omitted in others), can be null, default null.
+	// Versions 1+ (silently omitted in others), can be null, default null.
 	AssignorName kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupDescribeResponseTopology is the type of
@@ -122,7 +122,7 @@ type StreamsGroupDescribeResponseDescribedGroup struct {
 //
 //	field          versions  wire type
 //	Epoch          0+        int32
-//	Subtopologies  0+        []Subtopology, nullable
+//	Subtopologies  0+        []StreamsGroupDescribeResponseSubtopology, nullable
 type StreamsGroupDescribeResponseTopology struct {
 	// Number of this topology within the group.
 	Epoch int32
@@ -134,7 +134,7 @@ type StreamsGroupDescribeResponseTopology struct {
 	// Can be null, default null.
 	Subtopologies []StreamsGroupDescribeResponseSubtopology
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupDescribeResponseSubtopology is an element of
@@ -144,8 +144,8 @@ type StreamsGroupDescribeResponseTopology struct {
 //	SubtopologyId            0+        string
 //	SourceTopics             0+        []string
 //	RepartitionSinkTopics    0+        []string
-//	StateChangelogTopics     0+        []TopicInfo
-//	RepartitionSourceTopics  0+        []TopicInfo
+//	StateChangelogTopics     0+        []StreamsGroupDescribeResponseTopicInfo
+//	RepartitionSourceTopics  0+        []StreamsGroupDescribeResponseTopicInfo
 type StreamsGroupDescribeResponseSubtopology struct {
 	// ID of the subtopology, unique within the topology of the Streams
 	// application.
@@ -163,7 +163,7 @@ type StreamsGroupDescribeResponseSubtopology struct {
 	// Repartition topics from which the subtopology reads.
 	RepartitionSourceTopics []StreamsGroupDescribeResponseTopicInfo
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupDescribeResponseMember is an element of
@@ -178,12 +178,12 @@ type StreamsGroupDescribeResponseSubtopology struct {
 //	ClientHost        0+        string
 //	TopologyEpoch     0+        int32
 //	ProcessId         0+        string
-//	UserEndpoint      0+        Endpoint, nullable
-//	ClientTags        0+        []KeyValue
-//	TaskOffsets       0+        []TaskOffset
-//	TaskEndOffsets    0+        []TaskOffset
-//	Assignment        0+        Assignment
-//	TargetAssignment  0+        Assignment
+//	UserEndpoint      0+        StreamsGroupDescribeResponseEndpoint, nullable
+//	ClientTags        0+        []StreamsGroupDescribeResponseKeyValue
+//	TaskOffsets       0+        []StreamsGroupDescribeResponseTaskOffset
+//	TaskEndOffsets    0+        []StreamsGroupDescribeResponseTaskOffset
+//	Assignment        0+        StreamsGroupDescribeResponseAssignment
+//	TargetAssignment  0+        StreamsGroupDescribeResponseAssignment
 //	IsClassic         0+        bool
 type StreamsGroupDescribeResponseMember struct {
 	// UUID that the client chose for itself as member of the group.
@@ -244,7 +244,7 @@ type StreamsGroupDescribeResponseMember struct {
 	// 4.4.
 	IsClassic bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupDescribeResponseEndpoint is the type of
@@ -261,7 +261,7 @@ type StreamsGroupDescribeResponseEndpoint struct {
 	// TCP port of that endpoint, 0 to 65535.
 	Port uint16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupDescribeResponseTaskOffset is an element of
@@ -283,7 +283,7 @@ type StreamsGroupDescribeResponseTaskOffset struct {
 	// Sum of the offsets over all changelog partitions of the task.
 	Offset int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupDescribeResponseAssignment is the type of
@@ -291,9 +291,9 @@ type StreamsGroupDescribeResponseTaskOffset struct {
 // StreamsGroupDescribeResponseMember.TargetAssignment.
 //
 //	field         versions  wire type
-//	ActiveTasks   0+        []TaskIds
-//	StandbyTasks  0+        []TaskIds
-//	WarmupTasks   0+        []TaskIds
+//	ActiveTasks   0+        []StreamsGroupDescribeResponseTaskIds
+//	StandbyTasks  0+        []StreamsGroupDescribeResponseTaskIds
+//	WarmupTasks   0+        []StreamsGroupDescribeResponseTaskIds
 type StreamsGroupDescribeResponseAssignment struct {
 	// Tasks that process records, grouped by subtopology.
 	ActiveTasks []StreamsGroupDescribeResponseTaskIds
@@ -306,7 +306,7 @@ type StreamsGroupDescribeResponseAssignment struct {
 	// subtopology.
 	WarmupTasks []StreamsGroupDescribeResponseTaskIds
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupDescribeResponseTaskIds is an element of
@@ -326,7 +326,7 @@ type StreamsGroupDescribeResponseTaskIds struct {
 	// each input topic that has one.
 	Partitions []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupDescribeResponseKeyValue is an element of
@@ -344,7 +344,7 @@ type StreamsGroupDescribeResponseKeyValue struct {
 	// Value of the configuration or tag, always as text.
 	Value string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupDescribeResponseTopicInfo is an element of
@@ -355,7 +355,7 @@ type StreamsGroupDescribeResponseKeyValue struct {
 //	Name               0+        string
 //	Partitions         0+        int32
 //	ReplicationFactor  0+        int16
-//	TopicConfigs       0+        []KeyValue
+//	TopicConfigs       0+        []StreamsGroupDescribeResponseKeyValue
 type StreamsGroupDescribeResponseTopicInfo struct {
 	// Name of the internal topic to create or use.
 	Name string
@@ -369,15 +369,15 @@ type StreamsGroupDescribeResponseTopicInfo struct {
 	// Topic configurations to set on creation, one pair for each.
 	TopicConfigs []StreamsGroupDescribeResponseKeyValue
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupDescribeResponseTopologyDescription is the type of
 // StreamsGroupDescribeResponseDescribedGroup.TopologyDescription.
 //
 //	field          versions  wire type
-//	Subtopologies  1+        []TopologyDescriptionSubtopology
-//	GlobalStores   1+        []TopologyDescriptionGlobalStore
+//	Subtopologies  1+        []StreamsGroupDescribeResponseTopologyDescriptionSubtopology
+//	GlobalStores   1+        []StreamsGroupDescribeResponseTopologyDescriptionGlobalStore
 type StreamsGroupDescribeResponseTopologyDescription struct {
 	// Parts of the topology that share no node or store with each other, one
 	// entry for each.
@@ -391,7 +391,7 @@ type StreamsGroupDescribeResponseTopologyDescription struct {
 	// Versions 1+.
 	GlobalStores []StreamsGroupDescribeResponseTopologyDescriptionGlobalStore
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupDescribeResponseTopologyDescriptionSubtopology is an element of
@@ -399,7 +399,7 @@ type StreamsGroupDescribeResponseTopologyDescription struct {
 //
 //	field          versions  wire type
 //	SubtopologyId  1+        string
-//	Nodes          1+        []TopologyDescriptionNode
+//	Nodes          1+        []StreamsGroupDescribeResponseTopologyDescriptionNode
 type StreamsGroupDescribeResponseTopologyDescriptionSubtopology struct {
 	// ID of the subtopology, unique within the topology of the Streams
 	// application.
@@ -412,7 +412,7 @@ type StreamsGroupDescribeResponseTopologyDescriptionSubtopology struct {
 	// Versions 1+.
 	Nodes []StreamsGroupDescribeResponseTopologyDescriptionNode
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupDescribeResponseTopologyDescriptionNode is an element of
@@ -465,15 +465,15 @@ type StreamsGroupDescribeResponseTopologyDescriptionNode struct {
 	// Versions 1+.
 	Successors []string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupDescribeResponseTopologyDescriptionGlobalStore is an element of
 // StreamsGroupDescribeResponseTopologyDescription.GlobalStores.
 //
 //	field      versions  wire type
-//	Source     1+        TopologyDescriptionNode
-//	Processor  1+        TopologyDescriptionNode
+//	Source     1+        StreamsGroupDescribeResponseTopologyDescriptionNode
+//	Processor  1+        StreamsGroupDescribeResponseTopologyDescriptionNode
 type StreamsGroupDescribeResponseTopologyDescriptionGlobalStore struct {
 	// Node that reads the topic from which the global store is filled.
 	//
@@ -485,7 +485,7 @@ type StreamsGroupDescribeResponseTopologyDescriptionGlobalStore struct {
 	// Versions 1+.
 	Processor StreamsGroupDescribeResponseTopologyDescriptionNode
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewStreamsGroupDescribeResponse returns a StreamsGroupDescribeResponse with
@@ -530,7 +530,7 @@ func (m *StreamsGroupDescribeResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupDescribeResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&streamsGroupDescribeResponseInfo, version, m == nil)
@@ -736,6 +736,7 @@ func (m *StreamsGroupDescribeResponseTopologyDescriptionGlobalStore) SetDefaults
 }
 
 // streamsGroupDescribeResponseSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type streamsGroupDescribeResponseSlabs struct {
 	int32s                                                         codec.Slab[int32]
 	streamsGroupDescribeResponseEndpointList                       codec.Slab[StreamsGroupDescribeResponseEndpoint]
@@ -753,24 +754,30 @@ type streamsGroupDescribeResponseSlabs struct {
 	strings                                                        codec.Slab[string]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *StreamsGroupDescribeResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+
 	b = codec.AppendCompactLen(b, len(m.Groups))
 	for j := range m.Groups {
 		if b = m.Groups[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Groups", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups") // 20 is a lower bound on an element's size
 	if n > cap(m.Groups) || m.Groups == nil {
 		m.Groups = codec.MakeOuter[StreamsGroupDescribeResponseDescribedGroup](n, &slabs.streamsGroupDescribeResponseMemberList)
 	} else if n > len(m.Groups) {
-		clear(m.Groups[len(m.Groups):n])
+		clear(m.Groups[len(m.Groups):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Groups = m.Groups[:n]
 	for j := range m.Groups {
@@ -778,6 +785,7 @@ func (m *StreamsGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int,
 			return d.InElement(i, "Groups", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -786,15 +794,18 @@ func (m *StreamsGroupDescribeResponseDescribedGroup) encode(e *codec.Encoder, b 
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = append(e.CompactStringLen(b, len(m.GroupState), "GroupState"), m.GroupState...)
+
 	b = codec.Extend(b, 8)
 	p := b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.GroupEpoch))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.AssignmentEpoch))
+
 	if m.Topology == nil {
-		b = append(b, 0xff)
-	} else if b = append(b, 1); !e.Failed() {
+		b = append(b, 0xff) // null
+	} else if b = append(b, 1); !e.Failed() { // 1 means not null
 		b = e.InField(m.Topology.encode(e, b, version), "Topology")
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Members))
 	if e.Failed() {
 		return b
@@ -804,11 +815,12 @@ func (m *StreamsGroupDescribeResponseDescribedGroup) encode(e *codec.Encoder, b 
 			return e.InElement(b, "Members", j)
 		}
 	}
+
 	b = binary.BigEndian.AppendUint32(b, uint32(m.AuthorizedOperations))
 	if version >= 1 {
 		if m.TopologyDescription == nil {
-			b = append(b, 0xff)
-		} else if b = append(b, 1); !e.Failed() {
+			b = append(b, 0xff) // null
+		} else if b = append(b, 1); !e.Failed() { // 1 means not null
 			b = e.InField(m.TopologyDescription.encode(e, b, version), "TopologyDescription")
 		}
 		b = append(b, byte(m.TopologyDescriptionStatus))
@@ -824,16 +836,18 @@ func (m *StreamsGroupDescribeResponseDescribedGroup) encode(e *codec.Encoder, b 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, groups int) int {
+func (m *StreamsGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
 	var present bool
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
 	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 	i += 2
+
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 	i = d.CompactString(b, i, &m.GroupState, "GroupState")
+
 	if i < 0 || len(b)-i < 8 {
 		return d.ShortRun(b, i, "GroupEpoch:4 AssignmentEpoch:4")
 	}
@@ -841,89 +855,100 @@ func (m *StreamsGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b 
 	m.GroupEpoch = int32(binary.BigEndian.Uint32(p))
 	m.AssignmentEpoch = int32(binary.BigEndian.Uint32(p[4:]))
 	i += 8
+
 	if present, i = d.Present(b, i, "Topology"); !present {
 		m.Topology = nil
 	} else {
 		if m.Topology == nil {
-			m.Topology = codec.New(&slabs.streamsGroupDescribeResponseTopologyList, groups, (len(b)-i)/6)
+			m.Topology = codec.New(&slabs.streamsGroupDescribeResponseTopologyList, remaining, (len(b)-i)/6)
 		}
-		i = d.InField(m.Topology.decode(d, b, i, version, slabs, groups), "Topology")
+		i = d.InField(m.Topology.decode(d, b, i, version, slabs, remaining), "Topology")
 	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 28, "Members")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 28, "Members") // 28 is a lower bound on an element's size
 	if n > cap(m.Members) || m.Members == nil {
-		m.Members = slabs.streamsGroupDescribeResponseMemberList.Make(n, groups, (len(b)-i)/28)
+		m.Members = slabs.streamsGroupDescribeResponseMemberList.Make(n, remaining, (len(b)-i)/28)
 	} else if n > len(m.Members) {
-		clear(m.Members[len(m.Members):n])
+		clear(m.Members[len(m.Members):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Members = m.Members[:n]
-	membersLeft := codec.Groups(groups, len(m.Members))
+	membersLeft := codec.Groups(remaining, len(m.Members))
 	for j := range m.Members {
 		if i = m.Members[j].decode(d, b, i, version, slabs, membersLeft-j); i < 0 {
 			return d.InElement(i, "Members", j)
 		}
 	}
+
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "AuthorizedOperations:4")
 	}
 	m.AuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	if version >= 1 {
 		if present, i = d.Present(b, i, "TopologyDescription"); !present {
 			m.TopologyDescription = nil
 		} else {
 			if m.TopologyDescription == nil {
-				m.TopologyDescription = codec.New(&slabs.streamsGroupDescribeResponseTopologyDescriptionList, groups, (len(b)-i)/3)
+				m.TopologyDescription = codec.New(&slabs.streamsGroupDescribeResponseTopologyDescriptionList, remaining, (len(b)-i)/3)
 			}
-			i = d.InField(m.TopologyDescription.decode(d, b, i, version, slabs, groups), "TopologyDescription")
+			i = d.InField(m.TopologyDescription.decode(d, b, i, version, slabs, remaining), "TopologyDescription")
 		}
+
 		if i < 0 || len(b)-i < 1 {
 			return d.ShortRun(b, i, "TopologyDescriptionStatus:1")
 		}
 		m.TopologyDescriptionStatus = int8(b[i])
 		i++
+
 		i = d.CompactNullString(b, i, &m.AssignorName, "AssignorName")
 	} else {
 		m.TopologyDescription = nil
 		m.TopologyDescriptionStatus = 0
 		m.AssignorName = kwire.NullString{}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *StreamsGroupDescribeResponseTopology) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.Epoch))
+
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.Subtopologies))
 	for j := range m.Subtopologies {
 		if b = m.Subtopologies[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Subtopologies", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupDescribeResponseTopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, groups int) int {
+func (m *StreamsGroupDescribeResponseTopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "Epoch:4")
 	}
 	m.Epoch = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 6, "Subtopologies")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 6, "Subtopologies") // 6 is a lower bound on an element's size
 	if n < 0 {
 		m.Subtopologies = nil
 	} else {
 		if n > cap(m.Subtopologies) || m.Subtopologies == nil {
-			m.Subtopologies = slabs.streamsGroupDescribeResponseSubtopologyList.Make(n, groups, (len(b)-i)/6)
+			m.Subtopologies = slabs.streamsGroupDescribeResponseSubtopologyList.Make(n, remaining, (len(b)-i)/6)
 		} else if n > len(m.Subtopologies) {
-			clear(m.Subtopologies[len(m.Subtopologies):n])
+			clear(m.Subtopologies[len(m.Subtopologies):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.Subtopologies = m.Subtopologies[:n]
 	}
-	subtopologiesLeft := codec.Groups(groups, len(m.Subtopologies))
+	subtopologiesLeft := codec.Groups(remaining, len(m.Subtopologies))
 	for j := range m.Subtopologies {
 		if i = m.Subtopologies[j].decode(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
 			return d.InElement(i, "Subtopologies", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -931,6 +956,7 @@ func (m *StreamsGroupDescribeResponseSubtopology) encode(e *codec.Encoder, b []b
 	b = append(e.CompactStringLen(b, len(m.SubtopologyId), "SubtopologyId"), m.SubtopologyId...)
 	b = e.Strings(b, codec.Compact, m.SourceTopics, "SourceTopics")
 	b = e.Strings(b, codec.Compact, m.RepartitionSinkTopics, "RepartitionSinkTopics")
+
 	b = codec.AppendCompactLen(b, len(m.StateChangelogTopics))
 	if e.Failed() {
 		return b
@@ -940,45 +966,50 @@ func (m *StreamsGroupDescribeResponseSubtopology) encode(e *codec.Encoder, b []b
 			return e.InElement(b, "StateChangelogTopics", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.RepartitionSourceTopics))
 	for j := range m.RepartitionSourceTopics {
 		if b = m.RepartitionSourceTopics[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "RepartitionSourceTopics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupDescribeResponseSubtopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, groups int) int {
+func (m *StreamsGroupDescribeResponseSubtopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
-	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 2*groups, "SourceTopics")
-	i = d.Strings(b, i, codec.Compact, &m.RepartitionSinkTopics, &slabs.strings, 2*groups, "RepartitionSinkTopics")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "StateChangelogTopics")
+	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 2*remaining, "SourceTopics")
+	i = d.Strings(b, i, codec.Compact, &m.RepartitionSinkTopics, &slabs.strings, 2*remaining, "RepartitionSinkTopics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "StateChangelogTopics") // 9 is a lower bound on an element's size
 	if n > cap(m.StateChangelogTopics) || m.StateChangelogTopics == nil {
-		m.StateChangelogTopics = slabs.streamsGroupDescribeResponseTopicInfoList.Make(n, 2*groups, (len(b)-i)/9)
+		m.StateChangelogTopics = slabs.streamsGroupDescribeResponseTopicInfoList.Make(n, 2*remaining, (len(b)-i)/9)
 	} else if n > len(m.StateChangelogTopics) {
-		clear(m.StateChangelogTopics[len(m.StateChangelogTopics):n])
+		clear(m.StateChangelogTopics[len(m.StateChangelogTopics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.StateChangelogTopics = m.StateChangelogTopics[:n]
-	stateChangelogTopicsLeft := codec.Groups(groups, len(m.StateChangelogTopics))
+	stateChangelogTopicsLeft := codec.Groups(remaining, len(m.StateChangelogTopics))
 	for j := range m.StateChangelogTopics {
 		if i = m.StateChangelogTopics[j].decode(d, b, i, version, slabs, stateChangelogTopicsLeft-j); i < 0 {
 			return d.InElement(i, "StateChangelogTopics", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "RepartitionSourceTopics")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "RepartitionSourceTopics") // 9 is a lower bound on an element's size
 	if n > cap(m.RepartitionSourceTopics) || m.RepartitionSourceTopics == nil {
-		m.RepartitionSourceTopics = slabs.streamsGroupDescribeResponseTopicInfoList.Make(n, 2*groups, (len(b)-i)/9)
+		m.RepartitionSourceTopics = slabs.streamsGroupDescribeResponseTopicInfoList.Make(n, 2*remaining, (len(b)-i)/9)
 	} else if n > len(m.RepartitionSourceTopics) {
-		clear(m.RepartitionSourceTopics[len(m.RepartitionSourceTopics):n])
+		clear(m.RepartitionSourceTopics[len(m.RepartitionSourceTopics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.RepartitionSourceTopics = m.RepartitionSourceTopics[:n]
-	repartitionSourceTopicsLeft := codec.Groups(groups, len(m.RepartitionSourceTopics))
+	repartitionSourceTopicsLeft := codec.Groups(remaining, len(m.RepartitionSourceTopics))
 	for j := range m.RepartitionSourceTopics {
 		if i = m.RepartitionSourceTopics[j].decode(d, b, i, version, slabs, repartitionSourceTopicsLeft-j); i < 0 {
 			return d.InElement(i, "RepartitionSourceTopics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -992,10 +1023,11 @@ func (m *StreamsGroupDescribeResponseMember) encode(e *codec.Encoder, b []byte, 
 	b = binary.BigEndian.AppendUint32(b, uint32(m.TopologyEpoch))
 	b = append(e.CompactStringLen(b, len(m.ProcessId), "ProcessId"), m.ProcessId...)
 	if m.UserEndpoint == nil {
-		b = append(b, 0xff)
-	} else if b = append(b, 1); !e.Failed() {
+		b = append(b, 0xff) // null
+	} else if b = append(b, 1); !e.Failed() { // 1 means not null
 		b = e.InField(m.UserEndpoint.encode(e, b, version), "UserEndpoint")
 	}
+
 	b = codec.AppendCompactLen(b, len(m.ClientTags))
 	if e.Failed() {
 		return b
@@ -1005,18 +1037,21 @@ func (m *StreamsGroupDescribeResponseMember) encode(e *codec.Encoder, b []byte, 
 			return e.InElement(b, "ClientTags", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.TaskOffsets))
 	for j := range m.TaskOffsets {
 		if b = m.TaskOffsets[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "TaskOffsets", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.TaskEndOffsets))
 	for j := range m.TaskEndOffsets {
 		if b = m.TaskEndOffsets[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "TaskEndOffsets", j)
 		}
 	}
+
 	b = e.InField(m.Assignment.encode(e, b, version), "Assignment")
 	if !e.Failed() {
 		b = e.InField(m.TargetAssignment.encode(e, b, version), "TargetAssignment")
@@ -1025,35 +1060,40 @@ func (m *StreamsGroupDescribeResponseMember) encode(e *codec.Encoder, b []byte, 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, groups int) int {
+func (m *StreamsGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
 	var present bool
 	i = d.CompactString(b, i, &m.MemberId, "MemberId")
+
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "MemberEpoch:4")
 	}
 	m.MemberEpoch = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	i = d.CompactNullString(b, i, &m.InstanceId, "InstanceId")
 	i = d.CompactNullString(b, i, &m.RackId, "RackId")
 	i = d.CompactString(b, i, &m.ClientId, "ClientId")
 	i = d.CompactString(b, i, &m.ClientHost, "ClientHost")
+
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "TopologyEpoch:4")
 	}
 	m.TopologyEpoch = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	i = d.CompactString(b, i, &m.ProcessId, "ProcessId")
 	if present, i = d.Present(b, i, "UserEndpoint"); !present {
 		m.UserEndpoint = nil
 	} else {
 		if m.UserEndpoint == nil {
-			m.UserEndpoint = codec.New(&slabs.streamsGroupDescribeResponseEndpointList, groups, (len(b)-i)/4)
+			m.UserEndpoint = codec.New(&slabs.streamsGroupDescribeResponseEndpointList, remaining, (len(b)-i)/4)
 		}
 		i = d.InField(m.UserEndpoint.decode(d, b, i, version), "UserEndpoint")
 	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ClientTags")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ClientTags") // 3 is a lower bound on an element's size
 	if n > cap(m.ClientTags) || m.ClientTags == nil {
-		m.ClientTags = slabs.streamsGroupDescribeResponseKeyValueList.Make(n, groups, (len(b)-i)/3)
+		m.ClientTags = slabs.streamsGroupDescribeResponseKeyValueList.Make(n, remaining, (len(b)-i)/3)
 	}
 	m.ClientTags = m.ClientTags[:n]
 	for j := range m.ClientTags {
@@ -1061,9 +1101,10 @@ func (m *StreamsGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte, 
 			return d.InElement(i, "ClientTags", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "TaskOffsets")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "TaskOffsets") // 14 is a lower bound on an element's size
 	if n > cap(m.TaskOffsets) || m.TaskOffsets == nil {
-		m.TaskOffsets = slabs.streamsGroupDescribeResponseTaskOffsetList.Make(n, 2*groups, (len(b)-i)/14)
+		m.TaskOffsets = slabs.streamsGroupDescribeResponseTaskOffsetList.Make(n, 2*remaining, (len(b)-i)/14)
 	}
 	m.TaskOffsets = m.TaskOffsets[:n]
 	for j := range m.TaskOffsets {
@@ -1071,9 +1112,10 @@ func (m *StreamsGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte, 
 			return d.InElement(i, "TaskOffsets", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "TaskEndOffsets")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "TaskEndOffsets") // 14 is a lower bound on an element's size
 	if n > cap(m.TaskEndOffsets) || m.TaskEndOffsets == nil {
-		m.TaskEndOffsets = slabs.streamsGroupDescribeResponseTaskOffsetList.Make(n, 2*groups, (len(b)-i)/14)
+		m.TaskEndOffsets = slabs.streamsGroupDescribeResponseTaskOffsetList.Make(n, 2*remaining, (len(b)-i)/14)
 	}
 	m.TaskEndOffsets = m.TaskEndOffsets[:n]
 	for j := range m.TaskEndOffsets {
@@ -1081,17 +1123,20 @@ func (m *StreamsGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte, 
 			return d.InElement(i, "TaskEndOffsets", j)
 		}
 	}
+
 	if i >= 0 {
-		i = d.InField(m.Assignment.decode(d, b, i, version, slabs, groups), "Assignment")
+		i = d.InField(m.Assignment.decode(d, b, i, version, slabs, remaining), "Assignment")
 	}
 	if i >= 0 {
-		i = d.InField(m.TargetAssignment.decode(d, b, i, version, slabs, groups), "TargetAssignment")
+		i = d.InField(m.TargetAssignment.decode(d, b, i, version, slabs, remaining), "TargetAssignment")
 	}
+
 	if i < 0 || len(b)-i < 1 {
 		return d.ShortRun(b, i, "IsClassic:1")
 	}
 	m.IsClassic = b[i] != 0
 	i++
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -1103,25 +1148,30 @@ func (m *StreamsGroupDescribeResponseEndpoint) encode(e *codec.Encoder, b []byte
 
 func (m *StreamsGroupDescribeResponseEndpoint) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactString(b, i, &m.Host, "Host")
+
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "Port:2")
 	}
 	m.Port = binary.BigEndian.Uint16(b[i:])
 	i += 2
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *StreamsGroupDescribeResponseTaskOffset) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.SubtopologyId), "SubtopologyId"), m.SubtopologyId...)
+
 	b = codec.Extend(b, 12)
 	p := b[len(b)-12:]
 	binary.BigEndian.PutUint32(p, uint32(m.Partition))
 	binary.BigEndian.PutUint64(p[4:], uint64(m.Offset))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *StreamsGroupDescribeResponseTaskOffset) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
+
 	if i < 0 || len(b)-i < 12 {
 		return d.ShortRun(b, i, "Partition:4 Offset:8")
 	}
@@ -1129,6 +1179,7 @@ func (m *StreamsGroupDescribeResponseTaskOffset) decode(d *codec.Decoder, b []by
 	m.Partition = int32(binary.BigEndian.Uint32(p))
 	m.Offset = int64(binary.BigEndian.Uint64(p[4:]))
 	i += 12
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -1139,61 +1190,67 @@ func (m *StreamsGroupDescribeResponseAssignment) encode(e *codec.Encoder, b []by
 			return e.InElement(b, "ActiveTasks", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.StandbyTasks))
 	for j := range m.StandbyTasks {
 		if b = m.StandbyTasks[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "StandbyTasks", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.WarmupTasks))
 	for j := range m.WarmupTasks {
 		if b = m.WarmupTasks[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "WarmupTasks", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, groups int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasks")
+func (m *StreamsGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasks") // 3 is a lower bound on an element's size
 	if n > cap(m.ActiveTasks) || m.ActiveTasks == nil {
-		m.ActiveTasks = slabs.streamsGroupDescribeResponseTaskIdsList.Make(n, 3*groups, (len(b)-i)/3)
+		m.ActiveTasks = slabs.streamsGroupDescribeResponseTaskIdsList.Make(n, 3*remaining, (len(b)-i)/3)
 	} else if n > len(m.ActiveTasks) {
-		clear(m.ActiveTasks[len(m.ActiveTasks):n])
+		clear(m.ActiveTasks[len(m.ActiveTasks):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.ActiveTasks = m.ActiveTasks[:n]
-	activeTasksLeft := codec.Groups(groups, len(m.ActiveTasks))
+	activeTasksLeft := codec.Groups(remaining, len(m.ActiveTasks))
 	for j := range m.ActiveTasks {
 		if i = m.ActiveTasks[j].decode(d, b, i, version, slabs, activeTasksLeft-j); i < 0 {
 			return d.InElement(i, "ActiveTasks", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasks")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasks") // 3 is a lower bound on an element's size
 	if n > cap(m.StandbyTasks) || m.StandbyTasks == nil {
-		m.StandbyTasks = slabs.streamsGroupDescribeResponseTaskIdsList.Make(n, 3*groups, (len(b)-i)/3)
+		m.StandbyTasks = slabs.streamsGroupDescribeResponseTaskIdsList.Make(n, 3*remaining, (len(b)-i)/3)
 	} else if n > len(m.StandbyTasks) {
-		clear(m.StandbyTasks[len(m.StandbyTasks):n])
+		clear(m.StandbyTasks[len(m.StandbyTasks):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.StandbyTasks = m.StandbyTasks[:n]
-	standbyTasksLeft := codec.Groups(groups, len(m.StandbyTasks))
+	standbyTasksLeft := codec.Groups(remaining, len(m.StandbyTasks))
 	for j := range m.StandbyTasks {
 		if i = m.StandbyTasks[j].decode(d, b, i, version, slabs, standbyTasksLeft-j); i < 0 {
 			return d.InElement(i, "StandbyTasks", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasks")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasks") // 3 is a lower bound on an element's size
 	if n > cap(m.WarmupTasks) || m.WarmupTasks == nil {
-		m.WarmupTasks = slabs.streamsGroupDescribeResponseTaskIdsList.Make(n, 3*groups, (len(b)-i)/3)
+		m.WarmupTasks = slabs.streamsGroupDescribeResponseTaskIdsList.Make(n, 3*remaining, (len(b)-i)/3)
 	} else if n > len(m.WarmupTasks) {
-		clear(m.WarmupTasks[len(m.WarmupTasks):n])
+		clear(m.WarmupTasks[len(m.WarmupTasks):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.WarmupTasks = m.WarmupTasks[:n]
-	warmupTasksLeft := codec.Groups(groups, len(m.WarmupTasks))
+	warmupTasksLeft := codec.Groups(remaining, len(m.WarmupTasks))
 	for j := range m.WarmupTasks {
 		if i = m.WarmupTasks[j].decode(d, b, i, version, slabs, warmupTasksLeft-j); i < 0 {
 			return d.InElement(i, "WarmupTasks", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -1203,9 +1260,9 @@ func (m *StreamsGroupDescribeResponseTaskIds) encode(e *codec.Encoder, b []byte,
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupDescribeResponseTaskIds) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, groups int) int {
+func (m *StreamsGroupDescribeResponseTaskIds) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
-	i = d.CompactInt32s(b, i, &m.Partitions, &slabs.int32s, groups, "Partitions")
+	i = d.CompactInt32s(b, i, &m.Partitions, &slabs.int32s, remaining, "Partitions")
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -1223,10 +1280,12 @@ func (m *StreamsGroupDescribeResponseKeyValue) decode(d *codec.Decoder, b []byte
 
 func (m *StreamsGroupDescribeResponseTopicInfo) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.Partitions))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ReplicationFactor))
+
 	b = codec.AppendCompactLen(b, len(m.TopicConfigs))
 	if e.Failed() {
 		return b
@@ -1236,11 +1295,13 @@ func (m *StreamsGroupDescribeResponseTopicInfo) encode(e *codec.Encoder, b []byt
 			return e.InElement(b, "TopicConfigs", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupDescribeResponseTopicInfo) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, groups int) int {
+func (m *StreamsGroupDescribeResponseTopicInfo) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
+
 	if i < 0 || len(b)-i < 6 {
 		return d.ShortRun(b, i, "Partitions:4 ReplicationFactor:2")
 	}
@@ -1248,9 +1309,10 @@ func (m *StreamsGroupDescribeResponseTopicInfo) decode(d *codec.Decoder, b []byt
 	m.Partitions = int32(binary.BigEndian.Uint32(p))
 	m.ReplicationFactor = int16(binary.BigEndian.Uint16(p[4:]))
 	i += 6
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "TopicConfigs")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "TopicConfigs") // 3 is a lower bound on an element's size
 	if n > cap(m.TopicConfigs) || m.TopicConfigs == nil {
-		m.TopicConfigs = slabs.streamsGroupDescribeResponseKeyValueList.Make(n, groups, (len(b)-i)/3)
+		m.TopicConfigs = slabs.streamsGroupDescribeResponseKeyValueList.Make(n, remaining, (len(b)-i)/3)
 	}
 	m.TopicConfigs = m.TopicConfigs[:n]
 	for j := range m.TopicConfigs {
@@ -1258,6 +1320,7 @@ func (m *StreamsGroupDescribeResponseTopicInfo) decode(d *codec.Decoder, b []byt
 			return d.InElement(i, "TopicConfigs", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -1268,47 +1331,52 @@ func (m *StreamsGroupDescribeResponseTopologyDescription) encode(e *codec.Encode
 			return e.InElement(b, "Subtopologies", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.GlobalStores))
 	for j := range m.GlobalStores {
 		if b = m.GlobalStores[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "GlobalStores", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupDescribeResponseTopologyDescription) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, groups int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Subtopologies")
+func (m *StreamsGroupDescribeResponseTopologyDescription) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Subtopologies") // 3 is a lower bound on an element's size
 	if n > cap(m.Subtopologies) || m.Subtopologies == nil {
-		m.Subtopologies = slabs.streamsGroupDescribeResponseTopologyDescriptionSubtopologyList.Make(n, groups, (len(b)-i)/3)
+		m.Subtopologies = slabs.streamsGroupDescribeResponseTopologyDescriptionSubtopologyList.Make(n, remaining, (len(b)-i)/3)
 	} else if n > len(m.Subtopologies) {
-		clear(m.Subtopologies[len(m.Subtopologies):n])
+		clear(m.Subtopologies[len(m.Subtopologies):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Subtopologies = m.Subtopologies[:n]
-	subtopologiesLeft := codec.Groups(groups, len(m.Subtopologies))
+	subtopologiesLeft := codec.Groups(remaining, len(m.Subtopologies))
 	for j := range m.Subtopologies {
 		if i = m.Subtopologies[j].decode(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
 			return d.InElement(i, "Subtopologies", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 15, "GlobalStores")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 15, "GlobalStores") // 15 is a lower bound on an element's size
 	if n > cap(m.GlobalStores) || m.GlobalStores == nil {
-		m.GlobalStores = slabs.streamsGroupDescribeResponseTopologyDescriptionGlobalStoreList.Make(n, groups, (len(b)-i)/15)
+		m.GlobalStores = slabs.streamsGroupDescribeResponseTopologyDescriptionGlobalStoreList.Make(n, remaining, (len(b)-i)/15)
 	} else if n > len(m.GlobalStores) {
-		clear(m.GlobalStores[len(m.GlobalStores):n])
+		clear(m.GlobalStores[len(m.GlobalStores):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.GlobalStores = m.GlobalStores[:n]
-	globalStoresLeft := codec.Groups(groups, len(m.GlobalStores))
+	globalStoresLeft := codec.Groups(remaining, len(m.GlobalStores))
 	for j := range m.GlobalStores {
 		if i = m.GlobalStores[j].decode(d, b, i, version, slabs, globalStoresLeft-j); i < 0 {
 			return d.InElement(i, "GlobalStores", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *StreamsGroupDescribeResponseTopologyDescriptionSubtopology) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.SubtopologyId), "SubtopologyId"), m.SubtopologyId...)
+
 	b = codec.AppendCompactLen(b, len(m.Nodes))
 	if e.Failed() {
 		return b
@@ -1318,24 +1386,27 @@ func (m *StreamsGroupDescribeResponseTopologyDescriptionSubtopology) encode(e *c
 			return e.InElement(b, "Nodes", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupDescribeResponseTopologyDescriptionSubtopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, groups int) int {
+func (m *StreamsGroupDescribeResponseTopologyDescriptionSubtopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Nodes")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Nodes") // 7 is a lower bound on an element's size
 	if n > cap(m.Nodes) || m.Nodes == nil {
-		m.Nodes = slabs.streamsGroupDescribeResponseTopologyDescriptionNodeList.Make(n, groups, (len(b)-i)/7)
+		m.Nodes = slabs.streamsGroupDescribeResponseTopologyDescriptionNodeList.Make(n, remaining, (len(b)-i)/7)
 	} else if n > len(m.Nodes) {
-		clear(m.Nodes[len(m.Nodes):n])
+		clear(m.Nodes[len(m.Nodes):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Nodes = m.Nodes[:n]
-	nodesLeft := codec.Groups(groups, len(m.Nodes))
+	nodesLeft := codec.Groups(remaining, len(m.Nodes))
 	for j := range m.Nodes {
 		if i = m.Nodes[j].decode(d, b, i, version, slabs, nodesLeft-j); i < 0 {
 			return d.InElement(i, "Nodes", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -1349,17 +1420,19 @@ func (m *StreamsGroupDescribeResponseTopologyDescriptionNode) encode(e *codec.En
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupDescribeResponseTopologyDescriptionNode) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, groups int) int {
+func (m *StreamsGroupDescribeResponseTopologyDescriptionNode) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
+
 	if i < 0 || len(b)-i < 1 {
 		return d.ShortRun(b, i, "NodeType:1")
 	}
 	m.NodeType = int8(b[i])
 	i++
-	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 3*groups, "SourceTopics")
+
+	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 3*remaining, "SourceTopics")
 	i = d.CompactNullString(b, i, &m.SinkTopic, "SinkTopic")
-	i = d.Strings(b, i, codec.Compact, &m.Stores, &slabs.strings, 3*groups, "Stores")
-	i = d.Strings(b, i, codec.Compact, &m.Successors, &slabs.strings, 3*groups, "Successors")
+	i = d.Strings(b, i, codec.Compact, &m.Stores, &slabs.strings, 3*remaining, "Stores")
+	i = d.Strings(b, i, codec.Compact, &m.Successors, &slabs.strings, 3*remaining, "Successors")
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -1371,10 +1444,10 @@ func (m *StreamsGroupDescribeResponseTopologyDescriptionGlobalStore) encode(e *c
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupDescribeResponseTopologyDescriptionGlobalStore) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, groups int) int {
-	i = d.InField(m.Source.decode(d, b, i, version, slabs, groups), "Source")
+func (m *StreamsGroupDescribeResponseTopologyDescriptionGlobalStore) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
+	i = d.InField(m.Source.decode(d, b, i, version, slabs, remaining), "Source")
 	if i >= 0 {
-		i = d.InField(m.Processor.decode(d, b, i, version, slabs, groups), "Processor")
+		i = d.InField(m.Processor.decode(d, b, i, version, slabs, remaining), "Processor")
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

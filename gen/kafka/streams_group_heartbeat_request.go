@@ -30,15 +30,15 @@ import (
 //	InstanceId                0+        string, nullable
 //	RackId                    0+        string, nullable
 //	RebalanceTimeoutMs        0+        int32
-//	Topology                  0+        Topology, nullable
-//	ActiveTasks               0+        []TaskIds, nullable
-//	StandbyTasks              0+        []TaskIds, nullable
-//	WarmupTasks               0+        []TaskIds, nullable
+//	Topology                  0+        StreamsGroupHeartbeatRequestTopology, nullable
+//	ActiveTasks               0+        []StreamsGroupHeartbeatRequestTaskIds, nullable
+//	StandbyTasks              0+        []StreamsGroupHeartbeatRequestTaskIds, nullable
+//	WarmupTasks               0+        []StreamsGroupHeartbeatRequestTaskIds, nullable
 //	ProcessId                 0+        string, nullable
-//	UserEndpoint              0+        Endpoint, nullable
-//	ClientTags                0+        []KeyValue, nullable
-//	TaskOffsets               0+        []TaskOffset, nullable
-//	TaskEndOffsets            0+        []TaskOffset, nullable
+//	UserEndpoint              0+        StreamsGroupHeartbeatRequestEndpoint, nullable
+//	ClientTags                0+        []StreamsGroupHeartbeatRequestKeyValue, nullable
+//	TaskOffsets               0+        []StreamsGroupHeartbeatRequestTaskOffset, nullable
+//	TaskEndOffsets            0+        []StreamsGroupHeartbeatRequestTaskOffset, nullable
 //	ShutdownApplication       0+        bool
 type StreamsGroupHeartbeatRequest struct {
 	// Group ID of the streams group, the application.id of the Streams
@@ -139,7 +139,7 @@ type StreamsGroupHeartbeatRequest struct {
 	// True to shut down all clients of the group.
 	ShutdownApplication bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupHeartbeatRequestTopology is the type of
@@ -147,7 +147,7 @@ type StreamsGroupHeartbeatRequest struct {
 //
 //	field          versions  wire type
 //	Epoch          0+        int32
-//	Subtopologies  0+        []Subtopology
+//	Subtopologies  0+        []StreamsGroupHeartbeatRequestSubtopology
 type StreamsGroupHeartbeatRequestTopology struct {
 	// Number of this topology, which shows whether a member runs an older or
 	// newer version of the application.
@@ -156,7 +156,7 @@ type StreamsGroupHeartbeatRequestTopology struct {
 	// Subtopologies of the application, one entry for each.
 	Subtopologies []StreamsGroupHeartbeatRequestSubtopology
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupHeartbeatRequestSubtopology is an element of
@@ -166,10 +166,10 @@ type StreamsGroupHeartbeatRequestTopology struct {
 //	SubtopologyId            0+        string
 //	SourceTopics             0+        []string
 //	SourceTopicRegex         0+        []string
-//	StateChangelogTopics     0+        []TopicInfo
+//	StateChangelogTopics     0+        []StreamsGroupHeartbeatRequestTopicInfo
 //	RepartitionSinkTopics    0+        []string
-//	RepartitionSourceTopics  0+        []TopicInfo
-//	CopartitionGroups        0+        []CopartitionGroup
+//	RepartitionSourceTopics  0+        []StreamsGroupHeartbeatRequestTopicInfo
+//	CopartitionGroups        0+        []StreamsGroupHeartbeatRequestCopartitionGroup
 type StreamsGroupHeartbeatRequestSubtopology struct {
 	// ID of the subtopology, derived from the topology, so that all clients use
 	// the same one.
@@ -197,7 +197,7 @@ type StreamsGroupHeartbeatRequestSubtopology struct {
 	// instance because they are joined.
 	CopartitionGroups []StreamsGroupHeartbeatRequestCopartitionGroup
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupHeartbeatRequestCopartitionGroup is an element of
@@ -220,7 +220,7 @@ type StreamsGroupHeartbeatRequestCopartitionGroup struct {
 	// subtopology, counted from 0.
 	RepartitionSourceTopics []int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupHeartbeatRequestKeyValue is an element of
@@ -238,7 +238,7 @@ type StreamsGroupHeartbeatRequestKeyValue struct {
 	// Value of the configuration or tag, always as text.
 	Value string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupHeartbeatRequestTopicInfo is an element of
@@ -249,7 +249,7 @@ type StreamsGroupHeartbeatRequestKeyValue struct {
 //	Name               0+        string
 //	Partitions         0+        int32
 //	ReplicationFactor  0+        int16
-//	TopicConfigs       0+        []KeyValue
+//	TopicConfigs       0+        []StreamsGroupHeartbeatRequestKeyValue
 type StreamsGroupHeartbeatRequestTopicInfo struct {
 	// Name of the internal topic to create or use.
 	Name string
@@ -264,7 +264,7 @@ type StreamsGroupHeartbeatRequestTopicInfo struct {
 	// Topic configurations to set on creation, one pair for each.
 	TopicConfigs []StreamsGroupHeartbeatRequestKeyValue
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupHeartbeatRequestEndpoint is the type of
@@ -281,7 +281,7 @@ type StreamsGroupHeartbeatRequestEndpoint struct {
 	// TCP port of that endpoint, 0 to 65535.
 	Port uint16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupHeartbeatRequestTaskOffset is an element of
@@ -303,7 +303,7 @@ type StreamsGroupHeartbeatRequestTaskOffset struct {
 	// Sum of the offsets over all changelog partitions of the task.
 	Offset int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupHeartbeatRequestTaskIds is an element of
@@ -323,7 +323,7 @@ type StreamsGroupHeartbeatRequestTaskIds struct {
 	// each input topic that has one.
 	Partitions []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewStreamsGroupHeartbeatRequest returns a StreamsGroupHeartbeatRequest with
@@ -373,6 +373,12 @@ func (m *StreamsGroupHeartbeatRequest) GetUserEndpoint() (s StreamsGroupHeartbea
 	return s
 }
 
+// NewResponse returns the response to this request: a
+// StreamsGroupHeartbeatResponse with all fields set to their defaults.
+func (*StreamsGroupHeartbeatRequest) NewResponse() *StreamsGroupHeartbeatResponse {
+	return NewStreamsGroupHeartbeatResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupHeartbeatRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 1 {
@@ -393,7 +399,7 @@ func (m *StreamsGroupHeartbeatRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupHeartbeatRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&streamsGroupHeartbeatRequestInfo, version, m == nil)
@@ -498,6 +504,7 @@ func (m *StreamsGroupHeartbeatRequestTaskIds) SetDefaults() {
 }
 
 // streamsGroupHeartbeatRequestSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type streamsGroupHeartbeatRequestSlabs struct {
 	int16s                                           codec.Slab[int16]
 	int32s                                           codec.Slab[int32]
@@ -508,21 +515,25 @@ type streamsGroupHeartbeatRequestSlabs struct {
 	strings                                          codec.Slab[string]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *StreamsGroupHeartbeatRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
+
 	b = codec.Extend(b, 8)
 	p := b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.MemberEpoch))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.EndpointInformationEpoch))
+
 	b = e.CompactNullString(b, m.InstanceId, "InstanceId")
 	b = e.CompactNullString(b, m.RackId, "RackId")
 	b = binary.BigEndian.AppendUint32(b, uint32(m.RebalanceTimeoutMs))
 	if m.Topology == nil {
-		b = append(b, 0xff)
-	} else if b = append(b, 1); !e.Failed() {
+		b = append(b, 0xff) // null
+	} else if b = append(b, 1); !e.Failed() { // 1 means not null
 		b = e.InField(m.Topology.encode(e, b, version), "Topology")
 	}
+
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.ActiveTasks))
 	if e.Failed() {
 		return b
@@ -532,24 +543,28 @@ func (m *StreamsGroupHeartbeatRequest) encode(e *codec.Encoder, b []byte, versio
 			return e.InElement(b, "ActiveTasks", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.StandbyTasks))
 	for j := range m.StandbyTasks {
 		if b = m.StandbyTasks[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "StandbyTasks", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.WarmupTasks))
 	for j := range m.WarmupTasks {
 		if b = m.WarmupTasks[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "WarmupTasks", j)
 		}
 	}
+
 	b = e.CompactNullString(b, m.ProcessId, "ProcessId")
 	if m.UserEndpoint == nil {
-		b = append(b, 0xff)
-	} else if b = append(b, 1); !e.Failed() {
+		b = append(b, 0xff) // null
+	} else if b = append(b, 1); !e.Failed() { // 1 means not null
 		b = e.InField(m.UserEndpoint.encode(e, b, version), "UserEndpoint")
 	}
+
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.ClientTags))
 	if e.Failed() {
 		return b
@@ -559,22 +574,27 @@ func (m *StreamsGroupHeartbeatRequest) encode(e *codec.Encoder, b []byte, versio
 			return e.InElement(b, "ClientTags", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.TaskOffsets))
 	for j := range m.TaskOffsets {
 		if b = m.TaskOffsets[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "TaskOffsets", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.TaskEndOffsets))
 	for j := range m.TaskEndOffsets {
 		if b = m.TaskEndOffsets[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "TaskEndOffsets", j)
 		}
 	}
+
 	b = append(b, codec.BoolByte(m.ShutdownApplication))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupHeartbeatRequestSlabs) int {
 	var present bool
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
@@ -592,14 +612,15 @@ func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int,
 		}
 		i = d.InField(m.Topology.decode(d, b, i, version, slabs, 1), "Topology")
 	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "ActiveTasks")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "ActiveTasks") // 3 is a lower bound on an element's size
 	if n < 0 {
 		m.ActiveTasks = nil
 	} else {
 		if n > cap(m.ActiveTasks) || m.ActiveTasks == nil {
 			m.ActiveTasks = make([]StreamsGroupHeartbeatRequestTaskIds, n)
 		} else if n > len(m.ActiveTasks) {
-			clear(m.ActiveTasks[len(m.ActiveTasks):n])
+			clear(m.ActiveTasks[len(m.ActiveTasks):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.ActiveTasks = m.ActiveTasks[:n]
 	}
@@ -608,14 +629,15 @@ func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int,
 			return d.InElement(i, "ActiveTasks", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "StandbyTasks")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "StandbyTasks") // 3 is a lower bound on an element's size
 	if n < 0 {
 		m.StandbyTasks = nil
 	} else {
 		if n > cap(m.StandbyTasks) || m.StandbyTasks == nil {
 			m.StandbyTasks = make([]StreamsGroupHeartbeatRequestTaskIds, n)
 		} else if n > len(m.StandbyTasks) {
-			clear(m.StandbyTasks[len(m.StandbyTasks):n])
+			clear(m.StandbyTasks[len(m.StandbyTasks):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.StandbyTasks = m.StandbyTasks[:n]
 	}
@@ -624,14 +646,15 @@ func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int,
 			return d.InElement(i, "StandbyTasks", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "WarmupTasks")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "WarmupTasks") // 3 is a lower bound on an element's size
 	if n < 0 {
 		m.WarmupTasks = nil
 	} else {
 		if n > cap(m.WarmupTasks) || m.WarmupTasks == nil {
 			m.WarmupTasks = make([]StreamsGroupHeartbeatRequestTaskIds, n)
 		} else if n > len(m.WarmupTasks) {
-			clear(m.WarmupTasks[len(m.WarmupTasks):n])
+			clear(m.WarmupTasks[len(m.WarmupTasks):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.WarmupTasks = m.WarmupTasks[:n]
 	}
@@ -640,6 +663,7 @@ func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int,
 			return d.InElement(i, "WarmupTasks", j)
 		}
 	}
+
 	i = d.CompactNullString(b, i, &m.ProcessId, "ProcessId")
 	if present, i = d.Present(b, i, "UserEndpoint"); !present {
 		m.UserEndpoint = nil
@@ -649,7 +673,8 @@ func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int,
 		}
 		i = d.InField(m.UserEndpoint.decode(d, b, i, version), "UserEndpoint")
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "ClientTags")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "ClientTags") // 3 is a lower bound on an element's size
 	if n < 0 {
 		m.ClientTags = nil
 	} else {
@@ -663,7 +688,8 @@ func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int,
 			return d.InElement(i, "ClientTags", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 14, "TaskOffsets")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 14, "TaskOffsets") // 14 is a lower bound on an element's size
 	if n < 0 {
 		m.TaskOffsets = nil
 	} else {
@@ -677,7 +703,8 @@ func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int,
 			return d.InElement(i, "TaskOffsets", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 14, "TaskEndOffsets")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 14, "TaskEndOffsets") // 14 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n < 0 {
 		m.TaskEndOffsets = nil
@@ -692,36 +719,41 @@ func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int,
 			return d.InElement(i, "TaskEndOffsets", j)
 		}
 	}
+
 	m.ShutdownApplication, i = d.Bool(b, i, "ShutdownApplication")
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *StreamsGroupHeartbeatRequestTopology) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.Epoch))
+
 	b = codec.AppendCompactLen(b, len(m.Subtopologies))
 	for j := range m.Subtopologies {
 		if b = m.Subtopologies[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Subtopologies", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupHeartbeatRequestTopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupHeartbeatRequestSlabs, groups int) int {
+func (m *StreamsGroupHeartbeatRequestTopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupHeartbeatRequestSlabs, remaining int) int {
 	m.Epoch, i = d.Int32(b, i, "Epoch")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Subtopologies")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Subtopologies") // 8 is a lower bound on an element's size
 	if n > cap(m.Subtopologies) || m.Subtopologies == nil {
-		m.Subtopologies = slabs.streamsGroupHeartbeatRequestSubtopologyList.Make(n, groups, (len(b)-i)/8)
+		m.Subtopologies = slabs.streamsGroupHeartbeatRequestSubtopologyList.Make(n, remaining, (len(b)-i)/8)
 	} else if n > len(m.Subtopologies) {
-		clear(m.Subtopologies[len(m.Subtopologies):n])
+		clear(m.Subtopologies[len(m.Subtopologies):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Subtopologies = m.Subtopologies[:n]
-	subtopologiesLeft := codec.Groups(groups, len(m.Subtopologies))
+	subtopologiesLeft := codec.Groups(remaining, len(m.Subtopologies))
 	for j := range m.Subtopologies {
 		if i = m.Subtopologies[j].decode(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
 			return d.InElement(i, "Subtopologies", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -729,6 +761,7 @@ func (m *StreamsGroupHeartbeatRequestSubtopology) encode(e *codec.Encoder, b []b
 	b = append(e.CompactStringLen(b, len(m.SubtopologyId), "SubtopologyId"), m.SubtopologyId...)
 	b = e.Strings(b, codec.Compact, m.SourceTopics, "SourceTopics")
 	b = e.Strings(b, codec.Compact, m.SourceTopicRegex, "SourceTopicRegex")
+
 	b = codec.AppendCompactLen(b, len(m.StateChangelogTopics))
 	if e.Failed() {
 		return b
@@ -738,7 +771,9 @@ func (m *StreamsGroupHeartbeatRequestSubtopology) encode(e *codec.Encoder, b []b
 			return e.InElement(b, "StateChangelogTopics", j)
 		}
 	}
+
 	b = e.Strings(b, codec.Compact, m.RepartitionSinkTopics, "RepartitionSinkTopics")
+
 	b = codec.AppendCompactLen(b, len(m.RepartitionSourceTopics))
 	if e.Failed() {
 		return b
@@ -748,6 +783,7 @@ func (m *StreamsGroupHeartbeatRequestSubtopology) encode(e *codec.Encoder, b []b
 			return e.InElement(b, "RepartitionSourceTopics", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.CopartitionGroups))
 	for j, list := 0, m.CopartitionGroups; j < len(list); j++ {
 		elem := &list[j]
@@ -755,64 +791,70 @@ func (m *StreamsGroupHeartbeatRequestSubtopology) encode(e *codec.Encoder, b []b
 		b = codec.AppendInts(b, codec.Compact, elem.SourceTopicRegex)
 		b = codec.AppendInts(b, codec.Compact, elem.RepartitionSourceTopics)
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "CopartitionGroups", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupHeartbeatRequestSubtopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupHeartbeatRequestSlabs, groups int) int {
+func (m *StreamsGroupHeartbeatRequestSubtopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupHeartbeatRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
-	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 3*groups, "SourceTopics")
-	i = d.Strings(b, i, codec.Compact, &m.SourceTopicRegex, &slabs.strings, 3*groups, "SourceTopicRegex")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "StateChangelogTopics")
+	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 3*remaining, "SourceTopics")
+	i = d.Strings(b, i, codec.Compact, &m.SourceTopicRegex, &slabs.strings, 3*remaining, "SourceTopicRegex")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "StateChangelogTopics") // 9 is a lower bound on an element's size
 	if n > cap(m.StateChangelogTopics) || m.StateChangelogTopics == nil {
-		m.StateChangelogTopics = slabs.streamsGroupHeartbeatRequestTopicInfoList.Make(n, 2*groups, (len(b)-i)/9)
+		m.StateChangelogTopics = slabs.streamsGroupHeartbeatRequestTopicInfoList.Make(n, 2*remaining, (len(b)-i)/9)
 	} else if n > len(m.StateChangelogTopics) {
-		clear(m.StateChangelogTopics[len(m.StateChangelogTopics):n])
+		clear(m.StateChangelogTopics[len(m.StateChangelogTopics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.StateChangelogTopics = m.StateChangelogTopics[:n]
-	stateChangelogTopicsLeft := codec.Groups(groups, len(m.StateChangelogTopics))
+	stateChangelogTopicsLeft := codec.Groups(remaining, len(m.StateChangelogTopics))
 	for j := range m.StateChangelogTopics {
 		if i = m.StateChangelogTopics[j].decode(d, b, i, version, slabs, stateChangelogTopicsLeft-j); i < 0 {
 			return d.InElement(i, "StateChangelogTopics", j)
 		}
 	}
-	i = d.Strings(b, i, codec.Compact, &m.RepartitionSinkTopics, &slabs.strings, 3*groups, "RepartitionSinkTopics")
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "RepartitionSourceTopics")
+
+	i = d.Strings(b, i, codec.Compact, &m.RepartitionSinkTopics, &slabs.strings, 3*remaining, "RepartitionSinkTopics")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "RepartitionSourceTopics") // 9 is a lower bound on an element's size
 	if n > cap(m.RepartitionSourceTopics) || m.RepartitionSourceTopics == nil {
-		m.RepartitionSourceTopics = slabs.streamsGroupHeartbeatRequestTopicInfoList.Make(n, 2*groups, (len(b)-i)/9)
+		m.RepartitionSourceTopics = slabs.streamsGroupHeartbeatRequestTopicInfoList.Make(n, 2*remaining, (len(b)-i)/9)
 	} else if n > len(m.RepartitionSourceTopics) {
-		clear(m.RepartitionSourceTopics[len(m.RepartitionSourceTopics):n])
+		clear(m.RepartitionSourceTopics[len(m.RepartitionSourceTopics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.RepartitionSourceTopics = m.RepartitionSourceTopics[:n]
-	repartitionSourceTopicsLeft := codec.Groups(groups, len(m.RepartitionSourceTopics))
+	repartitionSourceTopicsLeft := codec.Groups(remaining, len(m.RepartitionSourceTopics))
 	for j := range m.RepartitionSourceTopics {
 		if i = m.RepartitionSourceTopics[j].decode(d, b, i, version, slabs, repartitionSourceTopicsLeft-j); i < 0 {
 			return d.InElement(i, "RepartitionSourceTopics", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 4, "CopartitionGroups")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 4, "CopartitionGroups") // 4 is a lower bound on an element's size
 	if n > cap(m.CopartitionGroups) || m.CopartitionGroups == nil {
-		m.CopartitionGroups = slabs.streamsGroupHeartbeatRequestCopartitionGroupList.Make(n, groups, (len(b)-i)/4)
+		m.CopartitionGroups = slabs.streamsGroupHeartbeatRequestCopartitionGroupList.Make(n, remaining, (len(b)-i)/4)
 	} else if n > len(m.CopartitionGroups) {
-		clear(m.CopartitionGroups[len(m.CopartitionGroups):n])
+		clear(m.CopartitionGroups[len(m.CopartitionGroups):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.CopartitionGroups = m.CopartitionGroups[:n]
-	copartitionGroupsLeft := codec.Groups(groups, len(m.CopartitionGroups))
+	copartitionGroupsLeft := codec.Groups(remaining, len(m.CopartitionGroups))
 	for j, list := 0, m.CopartitionGroups; j < len(list); j++ {
 		elem := &list[j]
 		i = codec.Ints(d, b, i, codec.Compact, &elem.SourceTopics, &slabs.int16s, 3*(copartitionGroupsLeft-j), "SourceTopics")
 		i = codec.Ints(d, b, i, codec.Compact, &elem.SourceTopicRegex, &slabs.int16s, 3*(copartitionGroupsLeft-j), "SourceTopicRegex")
 		i = codec.Ints(d, b, i, codec.Compact, &elem.RepartitionSourceTopics, &slabs.int16s, 3*(copartitionGroupsLeft-j), "RepartitionSourceTopics")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "CopartitionGroups", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -830,10 +872,12 @@ func (m *StreamsGroupHeartbeatRequestKeyValue) decode(d *codec.Decoder, b []byte
 
 func (m *StreamsGroupHeartbeatRequestTopicInfo) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.Partitions))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ReplicationFactor))
+
 	b = codec.AppendCompactLen(b, len(m.TopicConfigs))
 	if e.Failed() {
 		return b
@@ -843,11 +887,13 @@ func (m *StreamsGroupHeartbeatRequestTopicInfo) encode(e *codec.Encoder, b []byt
 			return e.InElement(b, "TopicConfigs", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupHeartbeatRequestTopicInfo) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupHeartbeatRequestSlabs, groups int) int {
+func (m *StreamsGroupHeartbeatRequestTopicInfo) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupHeartbeatRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
+
 	if i < 0 || len(b)-i < 6 {
 		return d.ShortRun(b, i, "Partitions:4 ReplicationFactor:2")
 	}
@@ -855,9 +901,10 @@ func (m *StreamsGroupHeartbeatRequestTopicInfo) decode(d *codec.Decoder, b []byt
 	m.Partitions = int32(binary.BigEndian.Uint32(p))
 	m.ReplicationFactor = int16(binary.BigEndian.Uint16(p[4:]))
 	i += 6
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "TopicConfigs")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "TopicConfigs") // 3 is a lower bound on an element's size
 	if n > cap(m.TopicConfigs) || m.TopicConfigs == nil {
-		m.TopicConfigs = slabs.streamsGroupHeartbeatRequestKeyValueList.Make(n, groups, (len(b)-i)/3)
+		m.TopicConfigs = slabs.streamsGroupHeartbeatRequestKeyValueList.Make(n, remaining, (len(b)-i)/3)
 	}
 	m.TopicConfigs = m.TopicConfigs[:n]
 	for j := range m.TopicConfigs {
@@ -865,6 +912,7 @@ func (m *StreamsGroupHeartbeatRequestTopicInfo) decode(d *codec.Decoder, b []byt
 			return d.InElement(i, "TopicConfigs", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -882,15 +930,18 @@ func (m *StreamsGroupHeartbeatRequestEndpoint) decode(d *codec.Decoder, b []byte
 
 func (m *StreamsGroupHeartbeatRequestTaskOffset) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.SubtopologyId), "SubtopologyId"), m.SubtopologyId...)
+
 	b = codec.Extend(b, 12)
 	p := b[len(b)-12:]
 	binary.BigEndian.PutUint32(p, uint32(m.Partition))
 	binary.BigEndian.PutUint64(p[4:], uint64(m.Offset))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *StreamsGroupHeartbeatRequestTaskOffset) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
+
 	if i < 0 || len(b)-i < 12 {
 		return d.ShortRun(b, i, "Partition:4 Offset:8")
 	}
@@ -898,6 +949,7 @@ func (m *StreamsGroupHeartbeatRequestTaskOffset) decode(d *codec.Decoder, b []by
 	m.Partition = int32(binary.BigEndian.Uint32(p))
 	m.Offset = int64(binary.BigEndian.Uint64(p[4:]))
 	i += 12
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -907,8 +959,8 @@ func (m *StreamsGroupHeartbeatRequestTaskIds) encode(e *codec.Encoder, b []byte,
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupHeartbeatRequestTaskIds) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupHeartbeatRequestSlabs, groups int) int {
+func (m *StreamsGroupHeartbeatRequestTaskIds) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupHeartbeatRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
-	i = d.CompactInt32s(b, i, &m.Partitions, &slabs.int32s, groups, "Partitions")
+	i = d.CompactInt32s(b, i, &m.Partitions, &slabs.int32s, remaining, "Partitions")
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -33,13 +33,13 @@ import (
 //	AcceptableRecoveryLagLegacy  0         int32
 //	TaskOffsetIntervalMs         0+        int32
 //	AcceptableRecoveryLag        1+        int64
-//	Status                       0+        []Status, nullable
-//	ActiveTasks                  0+        []TaskIds, nullable
-//	StandbyTasks                 0+        []TaskIds, nullable
-//	WarmupTasks                  0+        []TaskIds, nullable
+//	Status                       0+        []StreamsGroupHeartbeatResponseStatus, nullable
+//	ActiveTasks                  0+        []StreamsGroupHeartbeatResponseTaskIds, nullable
+//	StandbyTasks                 0+        []StreamsGroupHeartbeatResponseTaskIds, nullable
+//	WarmupTasks                  0+        []StreamsGroupHeartbeatResponseTaskIds, nullable
 //	TopologyDescriptionRequired  1+        bool
 //	EndpointInformationEpoch     0+        int32
-//	PartitionsByUserEndpoint     0+        []EndpointToPartitions, nullable
+//	PartitionsByUserEndpoint     0+        []StreamsGroupHeartbeatResponseEndpointToPartitions, nullable
 type StreamsGroupHeartbeatResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -79,7 +79,7 @@ type StreamsGroupHeartbeatResponse struct {
 	// Number of offsets by which a task's state may lag for the member to count
 	// as caught up; -1 with an error, and in version 0, which does not have it.
 	//
-	// Versions 1+ (omitted in others), default -1.
+	// Versions 1+ (silently omitted in others), default -1.
 	AcceptableRecoveryLag int64
 
 	// Conditions in the group that the member should know about; empty or null
@@ -124,16 +124,16 @@ type StreamsGroupHeartbeatResponse struct {
 	// Can be null, default null.
 	PartitionsByUserEndpoint []StreamsGroupHeartbeatResponseEndpointToPartitions
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupHeartbeatResponseEndpointToPartitions is an element of
 // StreamsGroupHeartbeatResponse.PartitionsByUserEndpoint.
 //
 //	field              versions  wire type
-//	UserEndpoint       0+        Endpoint
-//	ActivePartitions   0+        []TopicPartition
-//	StandbyPartitions  0+        []TopicPartition
+//	UserEndpoint       0+        StreamsGroupHeartbeatResponseEndpoint
+//	ActivePartitions   0+        []StreamsGroupHeartbeatResponseTopicPartition
+//	StandbyPartitions  0+        []StreamsGroupHeartbeatResponseTopicPartition
 type StreamsGroupHeartbeatResponseEndpointToPartitions struct {
 	// Address at which the instance of this member answers interactive queries.
 	UserEndpoint StreamsGroupHeartbeatResponseEndpoint
@@ -146,7 +146,7 @@ type StreamsGroupHeartbeatResponseEndpointToPartitions struct {
 	// repartition topics, grouped by topic.
 	StandbyPartitions []StreamsGroupHeartbeatResponseTopicPartition
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupHeartbeatResponseStatus is an element of
@@ -165,7 +165,7 @@ type StreamsGroupHeartbeatResponseStatus struct {
 	// topics.
 	StatusDetail string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupHeartbeatResponseTopicPartition is an element of
@@ -183,7 +183,7 @@ type StreamsGroupHeartbeatResponseTopicPartition struct {
 	// Numbers of the partitions in this topic.
 	Partitions []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupHeartbeatResponseTaskIds is an element of
@@ -203,7 +203,7 @@ type StreamsGroupHeartbeatResponseTaskIds struct {
 	// each input topic that has one.
 	Partitions []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupHeartbeatResponseEndpoint is the type of
@@ -220,7 +220,7 @@ type StreamsGroupHeartbeatResponseEndpoint struct {
 	// TCP port of that endpoint, 0 to 65535.
 	Port uint16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewStreamsGroupHeartbeatResponse returns a StreamsGroupHeartbeatResponse
@@ -274,7 +274,7 @@ func (m *StreamsGroupHeartbeatResponse) Decode(src []byte, version int16) error 
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupHeartbeatResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&streamsGroupHeartbeatResponseInfo, version, m == nil)
@@ -345,22 +345,27 @@ func (m *StreamsGroupHeartbeatResponseEndpoint) SetDefaults() {
 }
 
 // streamsGroupHeartbeatResponseSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type streamsGroupHeartbeatResponseSlabs struct {
 	int32s                                          codec.Slab[int32]
 	streamsGroupHeartbeatResponseTopicPartitionList codec.Slab[StreamsGroupHeartbeatResponseTopicPartition]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *StreamsGroupHeartbeatResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
+
 	b = codec.Extend(b, 8)
 	p = b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.MemberEpoch))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.HeartbeatIntervalMs))
+
 	if version == 0 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.AcceptableRecoveryLagLegacy))
 	} else if m.AcceptableRecoveryLagLegacy != 0 {
@@ -370,6 +375,7 @@ func (m *StreamsGroupHeartbeatResponse) encode(e *codec.Encoder, b []byte, versi
 	if version >= 1 {
 		b = binary.BigEndian.AppendUint64(b, uint64(m.AcceptableRecoveryLag))
 	}
+
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.Status))
 	if e.Failed() {
 		return b
@@ -383,30 +389,35 @@ func (m *StreamsGroupHeartbeatResponse) encode(e *codec.Encoder, b []byte, versi
 			return e.InElement(b, "Status", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.ActiveTasks))
 	for j := range m.ActiveTasks {
 		if b = m.ActiveTasks[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "ActiveTasks", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.StandbyTasks))
 	for j := range m.StandbyTasks {
 		if b = m.StandbyTasks[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "StandbyTasks", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.WarmupTasks))
 	for j := range m.WarmupTasks {
 		if b = m.WarmupTasks[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "WarmupTasks", j)
 		}
 	}
+
 	if version >= 1 {
 		b = append(b, codec.BoolByte(m.TopologyDescriptionRequired))
 	} else if m.TopologyDescriptionRequired {
 		return e.NotInVersion("TopologyDescriptionRequired")
 	}
 	b = binary.BigEndian.AppendUint32(b, uint32(m.EndpointInformationEpoch))
+
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.PartitionsByUserEndpoint))
 	if e.Failed() {
 		return b
@@ -416,9 +427,12 @@ func (m *StreamsGroupHeartbeatResponse) encode(e *codec.Encoder, b []byte, versi
 			return e.InElement(b, "PartitionsByUserEndpoint", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupHeartbeatResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
@@ -437,7 +451,8 @@ func (m *StreamsGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int
 	} else {
 		m.AcceptableRecoveryLag = -1
 	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "Status")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "Status") // 3 is a lower bound on an element's size
 	if n < 0 {
 		m.Status = nil
 	} else {
@@ -453,21 +468,23 @@ func (m *StreamsGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int
 		}
 		elem.StatusCode = int8(b[i])
 		i++
+
 		i = d.CompactString(b, i, &elem.StatusDetail, "StatusDetail")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Status", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "ActiveTasks")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "ActiveTasks") // 3 is a lower bound on an element's size
 	if n < 0 {
 		m.ActiveTasks = nil
 	} else {
 		if n > cap(m.ActiveTasks) || m.ActiveTasks == nil {
 			m.ActiveTasks = make([]StreamsGroupHeartbeatResponseTaskIds, n)
 		} else if n > len(m.ActiveTasks) {
-			clear(m.ActiveTasks[len(m.ActiveTasks):n])
+			clear(m.ActiveTasks[len(m.ActiveTasks):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.ActiveTasks = m.ActiveTasks[:n]
 	}
@@ -476,14 +493,15 @@ func (m *StreamsGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int
 			return d.InElement(i, "ActiveTasks", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "StandbyTasks")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "StandbyTasks") // 3 is a lower bound on an element's size
 	if n < 0 {
 		m.StandbyTasks = nil
 	} else {
 		if n > cap(m.StandbyTasks) || m.StandbyTasks == nil {
 			m.StandbyTasks = make([]StreamsGroupHeartbeatResponseTaskIds, n)
 		} else if n > len(m.StandbyTasks) {
-			clear(m.StandbyTasks[len(m.StandbyTasks):n])
+			clear(m.StandbyTasks[len(m.StandbyTasks):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.StandbyTasks = m.StandbyTasks[:n]
 	}
@@ -492,14 +510,15 @@ func (m *StreamsGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int
 			return d.InElement(i, "StandbyTasks", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "WarmupTasks")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "WarmupTasks") // 3 is a lower bound on an element's size
 	if n < 0 {
 		m.WarmupTasks = nil
 	} else {
 		if n > cap(m.WarmupTasks) || m.WarmupTasks == nil {
 			m.WarmupTasks = make([]StreamsGroupHeartbeatResponseTaskIds, n)
 		} else if n > len(m.WarmupTasks) {
-			clear(m.WarmupTasks[len(m.WarmupTasks):n])
+			clear(m.WarmupTasks[len(m.WarmupTasks):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.WarmupTasks = m.WarmupTasks[:n]
 	}
@@ -508,20 +527,22 @@ func (m *StreamsGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int
 			return d.InElement(i, "WarmupTasks", j)
 		}
 	}
+
 	if version >= 1 {
 		m.TopologyDescriptionRequired, i = d.Bool(b, i, "TopologyDescriptionRequired")
 	} else {
 		m.TopologyDescriptionRequired = false
 	}
 	m.EndpointInformationEpoch, i = d.Int32(b, i, "EndpointInformationEpoch")
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 7, "PartitionsByUserEndpoint")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 7, "PartitionsByUserEndpoint") // 7 is a lower bound on an element's size
 	if n < 0 {
 		m.PartitionsByUserEndpoint = nil
 	} else {
 		if n > cap(m.PartitionsByUserEndpoint) || m.PartitionsByUserEndpoint == nil {
 			m.PartitionsByUserEndpoint = codec.MakeOuter[StreamsGroupHeartbeatResponseEndpointToPartitions](n, &slabs.streamsGroupHeartbeatResponseTopicPartitionList)
 		} else if n > len(m.PartitionsByUserEndpoint) {
-			clear(m.PartitionsByUserEndpoint[len(m.PartitionsByUserEndpoint):n])
+			clear(m.PartitionsByUserEndpoint[len(m.PartitionsByUserEndpoint):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.PartitionsByUserEndpoint = m.PartitionsByUserEndpoint[:n]
 	}
@@ -530,11 +551,13 @@ func (m *StreamsGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int
 			return d.InElement(i, "PartitionsByUserEndpoint", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *StreamsGroupHeartbeatResponseEndpointToPartitions) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.InField(m.UserEndpoint.encode(e, b, version), "UserEndpoint")
+
 	b = codec.AppendCompactLen(b, len(m.ActivePartitions))
 	if e.Failed() {
 		return b
@@ -544,43 +567,48 @@ func (m *StreamsGroupHeartbeatResponseEndpointToPartitions) encode(e *codec.Enco
 			return e.InElement(b, "ActivePartitions", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.StandbyPartitions))
 	for j := range m.StandbyPartitions {
 		if b = m.StandbyPartitions[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "StandbyPartitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupHeartbeatResponseEndpointToPartitions) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupHeartbeatResponseSlabs, groups int) int {
+func (m *StreamsGroupHeartbeatResponseEndpointToPartitions) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupHeartbeatResponseSlabs, remaining int) int {
 	i = d.InField(m.UserEndpoint.decode(d, b, i, version), "UserEndpoint")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActivePartitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActivePartitions") // 3 is a lower bound on an element's size
 	if n > cap(m.ActivePartitions) || m.ActivePartitions == nil {
-		m.ActivePartitions = slabs.streamsGroupHeartbeatResponseTopicPartitionList.Make(n, 2*groups, (len(b)-i)/3)
+		m.ActivePartitions = slabs.streamsGroupHeartbeatResponseTopicPartitionList.Make(n, 2*remaining, (len(b)-i)/3)
 	} else if n > len(m.ActivePartitions) {
-		clear(m.ActivePartitions[len(m.ActivePartitions):n])
+		clear(m.ActivePartitions[len(m.ActivePartitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.ActivePartitions = m.ActivePartitions[:n]
-	activePartitionsLeft := codec.Groups(groups, len(m.ActivePartitions))
+	activePartitionsLeft := codec.Groups(remaining, len(m.ActivePartitions))
 	for j := range m.ActivePartitions {
 		if i = m.ActivePartitions[j].decode(d, b, i, version, slabs, activePartitionsLeft-j); i < 0 {
 			return d.InElement(i, "ActivePartitions", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyPartitions")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyPartitions") // 3 is a lower bound on an element's size
 	if n > cap(m.StandbyPartitions) || m.StandbyPartitions == nil {
-		m.StandbyPartitions = slabs.streamsGroupHeartbeatResponseTopicPartitionList.Make(n, 2*groups, (len(b)-i)/3)
+		m.StandbyPartitions = slabs.streamsGroupHeartbeatResponseTopicPartitionList.Make(n, 2*remaining, (len(b)-i)/3)
 	} else if n > len(m.StandbyPartitions) {
-		clear(m.StandbyPartitions[len(m.StandbyPartitions):n])
+		clear(m.StandbyPartitions[len(m.StandbyPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.StandbyPartitions = m.StandbyPartitions[:n]
-	standbyPartitionsLeft := codec.Groups(groups, len(m.StandbyPartitions))
+	standbyPartitionsLeft := codec.Groups(remaining, len(m.StandbyPartitions))
 	for j := range m.StandbyPartitions {
 		if i = m.StandbyPartitions[j].decode(d, b, i, version, slabs, standbyPartitionsLeft-j); i < 0 {
 			return d.InElement(i, "StandbyPartitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -590,9 +618,9 @@ func (m *StreamsGroupHeartbeatResponseTopicPartition) encode(e *codec.Encoder, b
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupHeartbeatResponseTopicPartition) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupHeartbeatResponseSlabs, groups int) int {
+func (m *StreamsGroupHeartbeatResponseTopicPartition) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupHeartbeatResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Topic, "Topic")
-	i = d.CompactInt32s(b, i, &m.Partitions, &slabs.int32s, groups, "Partitions")
+	i = d.CompactInt32s(b, i, &m.Partitions, &slabs.int32s, remaining, "Partitions")
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -602,9 +630,9 @@ func (m *StreamsGroupHeartbeatResponseTaskIds) encode(e *codec.Encoder, b []byte
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupHeartbeatResponseTaskIds) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupHeartbeatResponseSlabs, groups int) int {
+func (m *StreamsGroupHeartbeatResponseTaskIds) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupHeartbeatResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
-	i = d.CompactInt32s(b, i, &m.Partitions, &slabs.int32s, groups, "Partitions")
+	i = d.CompactInt32s(b, i, &m.Partitions, &slabs.int32s, remaining, "Partitions")
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -616,10 +644,12 @@ func (m *StreamsGroupHeartbeatResponseEndpoint) encode(e *codec.Encoder, b []byt
 
 func (m *StreamsGroupHeartbeatResponseEndpoint) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactString(b, i, &m.Host, "Host")
+
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "Port:2")
 	}
 	m.Port = binary.BigEndian.Uint16(b[i:])
 	i += 2
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

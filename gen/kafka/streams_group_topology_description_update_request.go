@@ -19,7 +19,7 @@ import (
 //	GroupId              0+        string
 //	MemberId             0+        string
 //	TopologyEpoch        0+        int32
-//	TopologyDescription  0+        TopologyDescription
+//	TopologyDescription  0+        StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
 type StreamsGroupTopologyDescriptionUpdateRequest struct {
 	// Group ID of the streams group, the application.id of the Streams
 	// application.
@@ -35,15 +35,15 @@ type StreamsGroupTopologyDescriptionUpdateRequest struct {
 	// Nodes and stores of the topology, as the application has built it.
 	TopologyDescription StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription is the type
 // of StreamsGroupTopologyDescriptionUpdateRequest.TopologyDescription.
 //
 //	field          versions  wire type
-//	Subtopologies  0+        []TopologyDescriptionSubtopology
-//	GlobalStores   0+        []TopologyDescriptionGlobalStore
+//	Subtopologies  0+        []StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology
+//	GlobalStores   0+        []StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore
 type StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription struct {
 	// Parts of the topology that share no node or store with each other, one
 	// entry for each.
@@ -53,7 +53,7 @@ type StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription struct {
 	// fill it.
 	GlobalStores []StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology
@@ -62,7 +62,7 @@ type StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription struct {
 //
 //	field          versions  wire type
 //	SubtopologyId  0+        string
-//	Nodes          0+        []TopologyDescriptionNode
+//	Nodes          0+        []StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode
 type StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology struct {
 	// ID of the subtopology, unique within the topology of the Streams
 	// application.
@@ -71,7 +71,7 @@ type StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology 
 	// Sources, processors and sinks that make up this subtopology.
 	Nodes []StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode is an
@@ -116,7 +116,7 @@ type StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode struct 
 	// this direction only.
 	Successors []string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore
@@ -124,8 +124,8 @@ type StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode struct 
 // StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription.GlobalStores.
 //
 //	field      versions  wire type
-//	Source     0+        TopologyDescriptionNode
-//	Processor  0+        TopologyDescriptionNode
+//	Source     0+        StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode
+//	Processor  0+        StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode
 type StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore struct {
 	// Node that reads the topic from which the global store is filled.
 	Source StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode
@@ -133,7 +133,7 @@ type StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore 
 	// Node that puts the records into the global store.
 	Processor StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewStreamsGroupTopologyDescriptionUpdateRequest returns a
@@ -164,6 +164,13 @@ func (m *StreamsGroupTopologyDescriptionUpdateRequest) SetDefaults() {
 	*m = StreamsGroupTopologyDescriptionUpdateRequest{}
 }
 
+// NewResponse returns the response to this request: a
+// StreamsGroupTopologyDescriptionUpdateResponse with all fields set to their
+// defaults.
+func (*StreamsGroupTopologyDescriptionUpdateRequest) NewResponse() *StreamsGroupTopologyDescriptionUpdateResponse {
+	return NewStreamsGroupTopologyDescriptionUpdateResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupTopologyDescriptionUpdateRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -184,7 +191,7 @@ func (m *StreamsGroupTopologyDescriptionUpdateRequest) Decode(src []byte, versio
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupTopologyDescriptionUpdateRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupTopologyDescriptionUpdateRequestInfo, version, m == nil)
@@ -248,7 +255,8 @@ func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalSt
 	*m = StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore{}
 }
 
-// streamsGroupTopologyDescriptionUpdateRequestSlabs batches the allocations of nested slices.
+// streamsGroupTopologyDescriptionUpdateRequestSlabs batches the allocations of
+// nested slices. See [codec.Slab].
 type streamsGroupTopologyDescriptionUpdateRequestSlabs struct {
 	streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreList codec.Slab[StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore]
 	streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeList        codec.Slab[StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode]
@@ -256,6 +264,7 @@ type streamsGroupTopologyDescriptionUpdateRequestSlabs struct {
 	strings                                                                        codec.Slab[string]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *StreamsGroupTopologyDescriptionUpdateRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
@@ -266,6 +275,8 @@ func (m *StreamsGroupTopologyDescriptionUpdateRequest) encode(e *codec.Encoder, 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupTopologyDescriptionUpdateRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyDescriptionUpdateRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 	i = d.CompactString(b, i, &m.MemberId, "MemberId")
@@ -283,47 +294,52 @@ func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription) encode
 			return e.InElement(b, "Subtopologies", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.GlobalStores))
 	for j := range m.GlobalStores {
 		if b = m.GlobalStores[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "GlobalStores", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyDescriptionUpdateRequestSlabs, groups int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Subtopologies")
+func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyDescriptionUpdateRequestSlabs, remaining int) int {
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Subtopologies") // 3 is a lower bound on an element's size
 	if n > cap(m.Subtopologies) || m.Subtopologies == nil {
-		m.Subtopologies = slabs.streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyList.Make(n, groups, (len(b)-i)/3)
+		m.Subtopologies = slabs.streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyList.Make(n, remaining, (len(b)-i)/3)
 	} else if n > len(m.Subtopologies) {
-		clear(m.Subtopologies[len(m.Subtopologies):n])
+		clear(m.Subtopologies[len(m.Subtopologies):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Subtopologies = m.Subtopologies[:n]
-	subtopologiesLeft := codec.Groups(groups, len(m.Subtopologies))
+	subtopologiesLeft := codec.Groups(remaining, len(m.Subtopologies))
 	for j := range m.Subtopologies {
 		if i = m.Subtopologies[j].decode(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
 			return d.InElement(i, "Subtopologies", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 15, "GlobalStores")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 15, "GlobalStores") // 15 is a lower bound on an element's size
 	if n > cap(m.GlobalStores) || m.GlobalStores == nil {
-		m.GlobalStores = slabs.streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreList.Make(n, groups, (len(b)-i)/15)
+		m.GlobalStores = slabs.streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreList.Make(n, remaining, (len(b)-i)/15)
 	} else if n > len(m.GlobalStores) {
-		clear(m.GlobalStores[len(m.GlobalStores):n])
+		clear(m.GlobalStores[len(m.GlobalStores):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.GlobalStores = m.GlobalStores[:n]
-	globalStoresLeft := codec.Groups(groups, len(m.GlobalStores))
+	globalStoresLeft := codec.Groups(remaining, len(m.GlobalStores))
 	for j := range m.GlobalStores {
 		if i = m.GlobalStores[j].decode(d, b, i, version, slabs, globalStoresLeft-j); i < 0 {
 			return d.InElement(i, "GlobalStores", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.SubtopologyId), "SubtopologyId"), m.SubtopologyId...)
+
 	b = codec.AppendCompactLen(b, len(m.Nodes))
 	if e.Failed() {
 		return b
@@ -333,24 +349,27 @@ func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopol
 			return e.InElement(b, "Nodes", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyDescriptionUpdateRequestSlabs, groups int) int {
+func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyDescriptionUpdateRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Nodes")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Nodes") // 7 is a lower bound on an element's size
 	if n > cap(m.Nodes) || m.Nodes == nil {
-		m.Nodes = slabs.streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeList.Make(n, groups, (len(b)-i)/7)
+		m.Nodes = slabs.streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeList.Make(n, remaining, (len(b)-i)/7)
 	} else if n > len(m.Nodes) {
-		clear(m.Nodes[len(m.Nodes):n])
+		clear(m.Nodes[len(m.Nodes):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Nodes = m.Nodes[:n]
-	nodesLeft := codec.Groups(groups, len(m.Nodes))
+	nodesLeft := codec.Groups(remaining, len(m.Nodes))
 	for j := range m.Nodes {
 		if i = m.Nodes[j].decode(d, b, i, version, slabs, nodesLeft-j); i < 0 {
 			return d.InElement(i, "Nodes", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -364,17 +383,19 @@ func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode) en
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyDescriptionUpdateRequestSlabs, groups int) int {
+func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyDescriptionUpdateRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
+
 	if i < 0 || len(b)-i < 1 {
 		return d.ShortRun(b, i, "NodeType:1")
 	}
 	m.NodeType = int8(b[i])
 	i++
-	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 3*groups, "SourceTopics")
+
+	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 3*remaining, "SourceTopics")
 	i = d.CompactNullString(b, i, &m.SinkTopic, "SinkTopic")
-	i = d.Strings(b, i, codec.Compact, &m.Stores, &slabs.strings, 3*groups, "Stores")
-	i = d.Strings(b, i, codec.Compact, &m.Successors, &slabs.strings, 3*groups, "Successors")
+	i = d.Strings(b, i, codec.Compact, &m.Stores, &slabs.strings, 3*remaining, "Stores")
+	i = d.Strings(b, i, codec.Compact, &m.Successors, &slabs.strings, 3*remaining, "Successors")
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -386,10 +407,10 @@ func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalSt
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyDescriptionUpdateRequestSlabs, groups int) int {
-	i = d.InField(m.Source.decode(d, b, i, version, slabs, groups), "Source")
+func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyDescriptionUpdateRequestSlabs, remaining int) int {
+	i = d.InField(m.Source.decode(d, b, i, version, slabs, remaining), "Source")
 	if i >= 0 {
-		i = d.InField(m.Processor.decode(d, b, i, version, slabs, groups), "Processor")
+		i = d.InField(m.Processor.decode(d, b, i, version, slabs, remaining), "Processor")
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

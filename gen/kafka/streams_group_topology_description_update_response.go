@@ -35,7 +35,7 @@ type StreamsGroupTopologyDescriptionUpdateResponse struct {
 	// Can be null, default null.
 	ErrorMessage kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewStreamsGroupTopologyDescriptionUpdateResponse returns a
@@ -85,7 +85,7 @@ func (m *StreamsGroupTopologyDescriptionUpdateResponse) Decode(src []byte, versi
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupTopologyDescriptionUpdateResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupTopologyDescriptionUpdateResponseInfo, version, m == nil)
@@ -97,15 +97,19 @@ func (m *StreamsGroupTopologyDescriptionUpdateResponse) DecodeWith(src []byte, v
 	return d.End(src, i, &streamsGroupTopologyDescriptionUpdateResponseInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *StreamsGroupTopologyDescriptionUpdateResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupTopologyDescriptionUpdateResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")

@@ -51,20 +51,20 @@ type SyncGroupRequest struct {
 	// Kind of group, for instance consumer or connect, from the JoinGroup
 	// response (KIP-559); null when the member does not check it.
 	//
-	// Versions 5+ (omitted in others), can be null, default null.
+	// Versions 5+ (silently omitted in others), can be null, default null.
 	ProtocolType kwire.NullString
 
 	// Protocol that the group uses, from the JoinGroup response (KIP-559); null
 	// when the member does not check it.
 	//
-	// Versions 5+ (omitted in others), can be null, default null.
+	// Versions 5+ (silently omitted in others), can be null, default null.
 	ProtocolName kwire.NullString
 
 	// Assignment of every member, from the leader; empty from the other
 	// members.
 	Assignments []SyncGroupRequestAssignment
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // SyncGroupRequestAssignment is an element of SyncGroupRequest.Assignments.
@@ -80,7 +80,7 @@ type SyncGroupRequestAssignment struct {
 	// ConsumerProtocolAssignment.
 	Assignment []byte
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewSyncGroupRequest returns a SyncGroupRequest with all fields set to their
@@ -103,6 +103,10 @@ func (*SyncGroupRequest) Info() kwire.Info { return syncGroupRequestInfo }
 
 // SetDefaults sets all fields to their defaults.
 func (m *SyncGroupRequest) SetDefaults() { *m = SyncGroupRequest{} }
+
+// NewResponse returns the response to this request: a SyncGroupResponse with
+// all fields set to their defaults.
+func (*SyncGroupRequest) NewResponse() *SyncGroupResponse { return NewSyncGroupResponse() }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *SyncGroupRequest) Encode(dst []byte, version int16) ([]byte, error) {
@@ -136,7 +140,7 @@ func (m *SyncGroupRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *SyncGroupRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&syncGroupRequestInfo, version, m == nil)
@@ -156,8 +160,9 @@ func NewSyncGroupRequestAssignment() *SyncGroupRequestAssignment {
 // SetDefaults sets all fields to their defaults.
 func (m *SyncGroupRequestAssignment) SetDefaults() { *m = SyncGroupRequestAssignment{} }
 
+// encode appends m to b, and records the first error in e.
 func (m *SyncGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 3 {
+	if version <= 3 { // not flexible
 		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 		b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationId))
 		b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
@@ -166,6 +171,7 @@ func (m *SyncGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []b
 		} else if m.GroupInstanceId.Valid {
 			return e.NotInVersion("GroupInstanceId")
 		}
+
 		b = codec.AppendClassicLen(b, len(m.Assignments))
 		if e.Failed() {
 			return b
@@ -182,11 +188,14 @@ func (m *SyncGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []b
 				return e.InElement(b, "Assignments", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationId))
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
@@ -195,6 +204,7 @@ func (m *SyncGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []b
 		b = e.CompactNullString(b, m.ProtocolType, "ProtocolType")
 		b = e.CompactNullString(b, m.ProtocolName, "ProtocolName")
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Assignments))
 	if e.Failed() {
 		return b
@@ -209,9 +219,12 @@ func (m *SyncGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []b
 			return e.InElement(b, "Assignments", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *SyncGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 4)
 	i = d.String(b, i, form, &m.GroupId, "GroupId")
@@ -229,13 +242,14 @@ func (m *SyncGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int
 		m.ProtocolType = kwire.NullString{}
 		m.ProtocolName = kwire.NullString{}
 	}
-	n, i := d.ArrayLen(b, i, form, 3, "Assignments")
+
+	n, i := d.ArrayLen(b, i, form, 3, "Assignments") // 3 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Assignments) || m.Assignments == nil {
 		m.Assignments = make([]SyncGroupRequestAssignment, n)
 	}
 	m.Assignments = m.Assignments[:n]
-	if version <= 3 {
+	if version <= 3 { // not flexible
 		for j, list := 0, m.Assignments; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.MemberId, "MemberId")
@@ -251,11 +265,12 @@ func (m *SyncGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int
 			i = d.CompactString(b, i, &elem.MemberId, "MemberId")
 			i = d.CompactBytes(b, i, codec.Compact, &elem.Assignment, "Assignment")
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Assignments", j)
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

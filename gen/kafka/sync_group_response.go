@@ -37,7 +37,7 @@ type SyncGroupResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
 	//
-	// Versions 1+ (omitted in others).
+	// Versions 1+ (silently omitted in others).
 	ThrottleTimeMs int32
 
 	// Error code of the request, for instance REBALANCE_IN_PROGRESS; 0 means
@@ -47,20 +47,20 @@ type SyncGroupResponse struct {
 	// Kind of group, for instance consumer or connect (KIP-559); may be null
 	// with an error.
 	//
-	// Versions 5+ (omitted in others), can be null, default null.
+	// Versions 5+ (silently omitted in others), can be null, default null.
 	ProtocolType kwire.NullString
 
 	// Protocol that the group uses, for consumers an assignor such as range
 	// (KIP-559); may be null with an error.
 	//
-	// Versions 5+ (omitted in others), can be null, default null.
+	// Versions 5+ (silently omitted in others), can be null, default null.
 	ProtocolName kwire.NullString
 
 	// Assignment of this member, opaque to the broker; for consumers an encoded
 	// ConsumerProtocolAssignment.
 	Assignment []byte
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewSyncGroupResponse returns a SyncGroupResponse with all fields set to
@@ -115,7 +115,7 @@ func (m *SyncGroupResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *SyncGroupResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&syncGroupResponseInfo, version, m == nil)
@@ -126,8 +126,9 @@ func (m *SyncGroupResponse) DecodeWith(src []byte, version int16, flags kwire.De
 	return d.End(src, i, &syncGroupResponseInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *SyncGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 3 {
+	if version <= 3 { // not flexible
 		if version >= 1 {
 			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
 		}
@@ -139,10 +140,13 @@ func (m *SyncGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	if version >= 5 {
 		b = e.CompactNullString(b, m.ProtocolType, "ProtocolType")
 		b = e.CompactNullString(b, m.ProtocolName, "ProtocolName")
@@ -152,6 +156,8 @@ func (m *SyncGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *SyncGroupResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 4)
 	if version >= 1 {

@@ -79,7 +79,7 @@ type TxnOffsetCommitRequest struct {
 	// Offsets to store, grouped by topic.
 	Topics []TxnOffsetCommitRequestTopic
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // TxnOffsetCommitRequestTopic is an element of TxnOffsetCommitRequest.Topics.
@@ -92,19 +92,19 @@ type TxnOffsetCommitRequestTopic struct {
 	// Name of the topic that this entry describes; later versions send TopicId
 	// instead.
 	//
-	// Versions 0-5 (omitted in others).
+	// Versions 0-5 (silently omitted in others).
 	Name string
 
 	// UUID of the topic, sent in place of its name; a topic that is deleted and
 	// created again gets a new one (KIP-516).
 	//
-	// Versions 6+ (omitted in others).
+	// Versions 6+ (silently omitted in others).
 	TopicId kwire.UUID
 
 	// Offsets to store for each partition of this topic.
 	Partitions []TxnOffsetCommitRequestPartition
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // TxnOffsetCommitRequestPartition is an element of
@@ -130,7 +130,7 @@ type TxnOffsetCommitRequestPartition struct {
 	// Leader epoch of that last record, with which a later reader detects a
 	// truncated log (KIP-320); -1 when it is unknown.
 	//
-	// Versions 2+ (omitted in others), default -1.
+	// Versions 2+ (silently omitted in others), default -1.
 	CommittedLeaderEpoch int32
 
 	// Text that the client stores with the offset for its own use; it can be
@@ -139,7 +139,7 @@ type TxnOffsetCommitRequestPartition struct {
 	// Can be null, default "".
 	CommittedMetadata kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewTxnOffsetCommitRequest returns a TxnOffsetCommitRequest with all fields
@@ -171,6 +171,12 @@ func (m *TxnOffsetCommitRequest) SetDefaults() {
 	}
 }
 
+// NewResponse returns the response to this request: a TxnOffsetCommitResponse
+// with all fields set to their defaults.
+func (*TxnOffsetCommitRequest) NewResponse() *TxnOffsetCommitResponse {
+	return NewTxnOffsetCommitResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *TxnOffsetCommitRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 6 {
@@ -191,7 +197,7 @@ func (m *TxnOffsetCommitRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *TxnOffsetCommitRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&txnOffsetCommitRequestInfo, version, m == nil)
@@ -229,19 +235,23 @@ func (m *TxnOffsetCommitRequestPartition) SetDefaults() {
 	}
 }
 
-// txnOffsetCommitRequestSlabs batches the allocations of nested slices.
+// txnOffsetCommitRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type txnOffsetCommitRequestSlabs struct {
 	txnOffsetCommitRequestPartitionList codec.Slab[TxnOffsetCommitRequestPartition]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *TxnOffsetCommitRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 2 {
+	if version <= 2 { // not flexible
 		b = append(e.ClassicStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
 		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+
 		b = codec.Extend(b, 10)
 		p := b[len(b)-10:]
 		binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
 		binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
+
 		if m.GenerationIdOrMemberEpoch != -1 {
 			return e.NotInVersionWithDefault("GenerationIdOrMemberEpoch", "-1")
 		}
@@ -251,6 +261,7 @@ func (m *TxnOffsetCommitRequest) encode(e *codec.Encoder, b []byte, version int1
 		if m.GroupInstanceId.Valid {
 			return e.NotInVersion("GroupInstanceId")
 		}
+
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		if e.Failed() {
 			return b
@@ -260,20 +271,26 @@ func (m *TxnOffsetCommitRequest) encode(e *codec.Encoder, b []byte, version int1
 				return e.InElement(b, "Topics", j)
 			}
 		}
+
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = append(e.CompactStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+
 	b = codec.Extend(b, 14)
 	p := b[len(b)-14:]
 	binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
 	binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
 	binary.BigEndian.PutUint32(p[10:], uint32(m.GenerationIdOrMemberEpoch))
+
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 	b = e.CompactNullString(b, m.GroupInstanceId, "GroupInstanceId")
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -283,9 +300,12 @@ func (m *TxnOffsetCommitRequest) encode(e *codec.Encoder, b []byte, version int1
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *TxnOffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *txnOffsetCommitRequestSlabs) int {
 	form := codec.FormOf(version >= 3)
 	i = d.String(b, i, form, &m.TransactionalId, "TransactionalId")
@@ -301,14 +321,15 @@ func (m *TxnOffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, versi
 		m.MemberId = ""
 		m.GroupInstanceId = kwire.NullString{}
 	}
-	n, i := d.ArrayLen(b, i, form, 2, "Topics")
+
+	n, i := d.ArrayLen(b, i, form, 2, "Topics") // 2 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[TxnOffsetCommitRequestTopic](n, &slabs.txnOffsetCommitRequestPartitionList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	if version <= 2 {
+	if version <= 2 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 				return d.InElement(i, "Topics", j)
@@ -321,11 +342,14 @@ func (m *TxnOffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, versi
 			}
 		}
 	}
+
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
+// encodeClassic is for versions before 3.
 func (m *TxnOffsetCommitRequestTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendClassicLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -336,6 +360,7 @@ func (m *TxnOffsetCommitRequestTopic) encodeClassic(e *codec.Encoder, b []byte, 
 		p := b[len(b)-12:]
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.CommittedOffset))
+
 		if version >= 2 {
 			b = binary.BigEndian.AppendUint32(b, uint32(elem.CommittedLeaderEpoch))
 		}
@@ -347,18 +372,21 @@ func (m *TxnOffsetCommitRequestTopic) encodeClassic(e *codec.Encoder, b []byte, 
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
 	}
 	return b
 }
 
-func (m *TxnOffsetCommitRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *txnOffsetCommitRequestSlabs, groups int) int {
+// decodeClassic is for versions before 3.
+func (m *TxnOffsetCommitRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *txnOffsetCommitRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 	m.TopicId = kwire.UUID{}
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Partitions")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Partitions") // 14 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.txnOffsetCommitRequestPartitionList.Make(n, groups, (len(b)-i)/14)
+		m.Partitions = slabs.txnOffsetCommitRequestPartitionList.Make(n, remaining, (len(b)-i)/14)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -370,6 +398,7 @@ func (m *TxnOffsetCommitRequestTopic) decodeClassic(d *codec.Decoder, b []byte, 
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 		elem.CommittedOffset = int64(binary.BigEndian.Uint64(p[4:]))
 		i += 12
+
 		if version >= 2 {
 			if len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "CommittedLeaderEpoch:4"), "Partitions", j)
@@ -379,22 +408,26 @@ func (m *TxnOffsetCommitRequestTopic) decodeClassic(d *codec.Decoder, b []byte, 
 		} else {
 			elem.CommittedLeaderEpoch = -1
 		}
+
 		i = d.ClassicNullString(b, i, &elem.CommittedMetadata, "CommittedMetadata")
 		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
+// encodeFlexible is for version 3 and later.
 func (m *TxnOffsetCommitRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 5 {
 		b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	} else {
 		b = append(b, m.TopicId[:]...)
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -406,30 +439,35 @@ func (m *TxnOffsetCommitRequestTopic) encodeFlexible(e *codec.Encoder, b []byte,
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.CommittedOffset))
 		binary.BigEndian.PutUint32(p[12:], uint32(elem.CommittedLeaderEpoch))
+
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.CommittedMetadata), "CommittedMetadata"), elem.CommittedMetadata)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *TxnOffsetCommitRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *txnOffsetCommitRequestSlabs, groups int) int {
+// decodeFlexible is for version 3 and later.
+func (m *TxnOffsetCommitRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *txnOffsetCommitRequestSlabs, remaining int) int {
 	if version <= 5 {
 		i = d.CompactString(b, i, &m.Name, "Name")
 		m.TopicId = kwire.UUID{}
 	} else {
 		m.Name = ""
+
 		if i < 0 || len(b)-i < 16 {
 			return d.ShortRun(b, i, "TopicId:16")
 		}
 		m.TopicId = kwire.UUID(b[i:])
 		i += 16
 	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Partitions") // 18 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.txnOffsetCommitRequestPartitionList.Make(n, groups, (len(b)-i)/18)
+		m.Partitions = slabs.txnOffsetCommitRequestPartitionList.Make(n, remaining, (len(b)-i)/18)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -442,12 +480,14 @@ func (m *TxnOffsetCommitRequestTopic) decodeFlexible(d *codec.Decoder, b []byte,
 		elem.CommittedOffset = int64(binary.BigEndian.Uint64(p[4:]))
 		elem.CommittedLeaderEpoch = int32(binary.BigEndian.Uint32(p[12:]))
 		i += 16
+
 		i = d.CompactNullString(b, i, &elem.CommittedMetadata, "CommittedMetadata")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -19,7 +19,7 @@ type UnregisterBrokerRequest struct {
 	// Node ID of the broker whose registration is removed.
 	BrokerId int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewUnregisterBrokerRequest returns an UnregisterBrokerRequest with all
@@ -43,6 +43,12 @@ func (*UnregisterBrokerRequest) Info() kwire.Info { return unregisterBrokerReque
 // SetDefaults sets all fields to their defaults.
 func (m *UnregisterBrokerRequest) SetDefaults() { *m = UnregisterBrokerRequest{} }
 
+// NewResponse returns the response to this request: an
+// UnregisterBrokerResponse with all fields set to their defaults.
+func (*UnregisterBrokerRequest) NewResponse() *UnregisterBrokerResponse {
+	return NewUnregisterBrokerResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *UnregisterBrokerRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -63,7 +69,7 @@ func (m *UnregisterBrokerRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *UnregisterBrokerRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&unregisterBrokerRequestInfo, version, m == nil)
@@ -74,11 +80,14 @@ func (m *UnregisterBrokerRequest) DecodeWith(src []byte, version int16, flags kw
 	return d.End(src, i, &unregisterBrokerRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *UnregisterBrokerRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.BrokerId))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *UnregisterBrokerRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.BrokerId, i = d.Int32(b, i, "BrokerId")
 	return d.UnknownTags(b, i, &m.UnknownTags)

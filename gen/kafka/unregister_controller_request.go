@@ -21,7 +21,7 @@ type UnregisterControllerRequest struct {
 	// Node ID of the controller whose registration is removed.
 	ControllerId int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewUnregisterControllerRequest returns an UnregisterControllerRequest with
@@ -47,6 +47,12 @@ func (*UnregisterControllerRequest) Info() kwire.Info { return unregisterControl
 // SetDefaults sets all fields to their defaults.
 func (m *UnregisterControllerRequest) SetDefaults() { *m = UnregisterControllerRequest{} }
 
+// NewResponse returns the response to this request: an
+// UnregisterControllerResponse with all fields set to their defaults.
+func (*UnregisterControllerRequest) NewResponse() *UnregisterControllerResponse {
+	return NewUnregisterControllerResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *UnregisterControllerRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -67,7 +73,7 @@ func (m *UnregisterControllerRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *UnregisterControllerRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&unregisterControllerRequestInfo, version, m == nil)
@@ -78,11 +84,14 @@ func (m *UnregisterControllerRequest) DecodeWith(src []byte, version int16, flag
 	return d.End(src, i, &unregisterControllerRequestInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *UnregisterControllerRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ControllerId))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *UnregisterControllerRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ControllerId, i = d.Int32(b, i, "ControllerId")
 	return d.UnknownTags(b, i, &m.UnknownTags)

@@ -24,8 +24,8 @@ import (
 // [NewUpdateFeaturesRequest].
 //
 //	field           versions  wire type
-//	timeoutMs       0+        int32
-//	FeatureUpdates  0+        []FeatureUpdateKey
+//	TimeoutMs       0+        int32
+//	FeatureUpdates  0+        []UpdateFeaturesRequestFeatureUpdateKey
 //	ValidateOnly    1+        bool
 type UpdateFeaturesRequest struct {
 	// How long the server may take for the update, in milliseconds; one minute
@@ -42,7 +42,7 @@ type UpdateFeaturesRequest struct {
 	// Versions 1+.
 	ValidateOnly bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // UpdateFeaturesRequestFeatureUpdateKey is an element of
@@ -78,7 +78,7 @@ type UpdateFeaturesRequestFeatureUpdateKey struct {
 	// Versions 1+, default 1.
 	UpgradeType int8
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewUpdateFeaturesRequest returns an UpdateFeaturesRequest with all fields
@@ -110,6 +110,23 @@ func (m *UpdateFeaturesRequest) SetDefaults() {
 	}
 }
 
+// FindFeatureUpdate returns the first element of FeatureUpdates with the given
+// key, or nil if there is none. It uses linear search.
+func (m *UpdateFeaturesRequest) FindFeatureUpdate(feature string) *UpdateFeaturesRequestFeatureUpdateKey {
+	for i := range m.FeatureUpdates {
+		if e := &m.FeatureUpdates[i]; e.Feature == feature {
+			return e
+		}
+	}
+	return nil
+}
+
+// NewResponse returns the response to this request: an UpdateFeaturesResponse
+// with all fields set to their defaults.
+func (*UpdateFeaturesRequest) NewResponse() *UpdateFeaturesResponse {
+	return NewUpdateFeaturesResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *UpdateFeaturesRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 2 {
@@ -130,7 +147,7 @@ func (m *UpdateFeaturesRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *UpdateFeaturesRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&updateFeaturesRequestInfo, version, m == nil)
@@ -157,8 +174,10 @@ func (m *UpdateFeaturesRequestFeatureUpdateKey) SetDefaults() {
 	}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *UpdateFeaturesRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
+
 	b = codec.AppendCompactLen(b, len(m.FeatureUpdates))
 	for j, list := 0, m.FeatureUpdates; j < len(list); j++ {
 		elem := &list[j]
@@ -180,6 +199,7 @@ func (m *UpdateFeaturesRequest) encode(e *codec.Encoder, b []byte, version int16
 			return e.InElement(b, "FeatureUpdates", j)
 		}
 	}
+
 	if version >= 1 {
 		b = append(b, codec.BoolByte(m.ValidateOnly))
 	} else if m.ValidateOnly {
@@ -188,9 +208,12 @@ func (m *UpdateFeaturesRequest) encode(e *codec.Encoder, b []byte, version int16
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *UpdateFeaturesRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.TimeoutMs, i = d.Int32(b, i, "timeoutMs")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 4, "FeatureUpdates")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 4, "FeatureUpdates") // 4 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.FeatureUpdates) || m.FeatureUpdates == nil {
 		m.FeatureUpdates = make([]UpdateFeaturesRequestFeatureUpdateKey, n)
@@ -199,32 +222,38 @@ func (m *UpdateFeaturesRequest) decode(d *codec.Decoder, b []byte, i int, versio
 	for j, list := 0, m.FeatureUpdates; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Feature, "Feature")
+
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "MaxVersionLevel:2"), "FeatureUpdates", j)
 		}
 		elem.MaxVersionLevel = int16(binary.BigEndian.Uint16(b[i:]))
 		i += 2
+
 		if version == 0 {
 			if len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "AllowDowngrade:1"), "FeatureUpdates", j)
 			}
 			elem.AllowDowngrade = b[i] != 0
 			i++
+
 			elem.UpgradeType = 1
 		} else {
 			elem.AllowDowngrade = false
+
 			if len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "UpgradeType:1"), "FeatureUpdates", j)
 			}
 			elem.UpgradeType = int8(b[i])
 			i++
 		}
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "FeatureUpdates", j)
 		}
 	}
+
 	if version >= 1 {
 		m.ValidateOnly, i = d.Bool(b, i, "ValidateOnly")
 	} else {

@@ -27,7 +27,7 @@ import (
 //	ThrottleTimeMs  0+        int32
 //	ErrorCode       0+        int16
 //	ErrorMessage    0+        string, nullable
-//	Results         0-1       []UpdatableFeatureResult
+//	Results         0-1       []UpdateFeaturesResponseUpdatableFeatureResult
 type UpdateFeaturesResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -44,10 +44,10 @@ type UpdateFeaturesResponse struct {
 
 	// Outcome for each feature; removed in version 2.
 	//
-	// Versions 0-1 (omitted in others).
+	// Versions 0-1 (silently omitted in others).
 	Results []UpdateFeaturesResponseUpdatableFeatureResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // UpdateFeaturesResponseUpdatableFeatureResult is an element of
@@ -77,7 +77,7 @@ type UpdateFeaturesResponseUpdatableFeatureResult struct {
 	// Versions 0-1, can be null, default "".
 	ErrorMessage kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewUpdateFeaturesResponse returns an UpdateFeaturesResponse with all fields
@@ -108,6 +108,17 @@ func (m *UpdateFeaturesResponse) SetDefaults() {
 	}
 }
 
+// FindResult returns the first element of Results with the given key, or nil
+// if there is none. It uses linear search.
+func (m *UpdateFeaturesResponse) FindResult(feature string) *UpdateFeaturesResponseUpdatableFeatureResult {
+	for i := range m.Results {
+		if e := &m.Results[i]; e.Feature == feature {
+			return e
+		}
+	}
+	return nil
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *UpdateFeaturesResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 2 {
@@ -128,7 +139,7 @@ func (m *UpdateFeaturesResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *UpdateFeaturesResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&updateFeaturesResponseInfo, version, m == nil)
@@ -156,12 +167,15 @@ func (m *UpdateFeaturesResponseUpdatableFeatureResult) SetDefaults() {
 	}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *UpdateFeaturesResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+
 	if version <= 1 {
 		b = codec.AppendCompactLen(b, len(m.Results))
 		if e.Failed() {
@@ -178,16 +192,20 @@ func (m *UpdateFeaturesResponse) encode(e *codec.Encoder, b []byte, version int1
 			}
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *UpdateFeaturesResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	var n int
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
+
 	if version <= 1 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "Results")
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "Results") // 5 is a lower bound on an element's size
 		if n > cap(m.Results) || m.Results == nil {
 			m.Results = make([]UpdateFeaturesResponseUpdatableFeatureResult, n)
 		}
@@ -195,14 +213,16 @@ func (m *UpdateFeaturesResponse) decode(d *codec.Decoder, b []byte, i int, versi
 		for j, list := 0, m.Results; j < len(list); j++ {
 			elem := &list[j]
 			i = d.CompactString(b, i, &elem.Feature, "Feature")
+
 			if i < 0 || len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Results", j)
 			}
 			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
 			i += 2
+
 			i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Results", j)
 			}
@@ -210,5 +230,6 @@ func (m *UpdateFeaturesResponse) decode(d *codec.Decoder, b []byte, i int, versi
 	} else {
 		m.Results = nil
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

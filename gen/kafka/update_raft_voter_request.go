@@ -22,8 +22,8 @@ import (
 //	CurrentLeaderEpoch   0+        int32
 //	VoterId              0+        int32
 //	VoterDirectoryId     0+        uuid
-//	Listeners            0+        []Listener
-//	KRaftVersionFeature  0+        KRaftVersionFeature
+//	Listeners            0+        []UpdateRaftVoterRequestListener
+//	KRaftVersionFeature  0+        UpdateRaftVoterRequestKRaftVersionFeature
 type UpdateRaftVoterRequest struct {
 	// ID of the cluster that the sender belongs to, which must be the
 	// receiver's cluster; null skips the check.
@@ -48,7 +48,7 @@ type UpdateRaftVoterRequest struct {
 	// Range of kraft.version levels that the replica supports (KIP-853).
 	KRaftVersionFeature UpdateRaftVoterRequestKRaftVersionFeature
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // UpdateRaftVoterRequestListener is an element of
@@ -70,7 +70,7 @@ type UpdateRaftVoterRequestListener struct {
 	// TCP port that the listener accepts connections on.
 	Port uint16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // UpdateRaftVoterRequestKRaftVersionFeature is the type of
@@ -86,7 +86,7 @@ type UpdateRaftVoterRequestKRaftVersionFeature struct {
 	// Highest level of kraft.version that the replica supports.
 	MaxSupportedVersion int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewUpdateRaftVoterRequest returns an UpdateRaftVoterRequest with all fields
@@ -118,6 +118,23 @@ func (m *UpdateRaftVoterRequest) SetDefaults() {
 	}
 }
 
+// FindListener returns the first element of Listeners with the given key, or
+// nil if there is none. It uses linear search.
+func (m *UpdateRaftVoterRequest) FindListener(name string) *UpdateRaftVoterRequestListener {
+	for i := range m.Listeners {
+		if e := &m.Listeners[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
+// NewResponse returns the response to this request: an UpdateRaftVoterResponse
+// with all fields set to their defaults.
+func (*UpdateRaftVoterRequest) NewResponse() *UpdateRaftVoterResponse {
+	return NewUpdateRaftVoterResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *UpdateRaftVoterRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -138,7 +155,7 @@ func (m *UpdateRaftVoterRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *UpdateRaftVoterRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&updateRaftVoterRequestInfo, version, m == nil)
@@ -171,13 +188,16 @@ func (m *UpdateRaftVoterRequestKRaftVersionFeature) SetDefaults() {
 	*m = UpdateRaftVoterRequestKRaftVersionFeature{}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *UpdateRaftVoterRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ClusterId), "ClusterId"), m.ClusterId)
+
 	b = codec.Extend(b, 24)
 	p := b[len(b)-24:]
 	binary.BigEndian.PutUint32(p, uint32(m.CurrentLeaderEpoch))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.VoterId))
 	copy(p[8:], m.VoterDirectoryId[:])
+
 	b = codec.AppendCompactLen(b, len(m.Listeners))
 	if e.Failed() {
 		return b
@@ -192,16 +212,20 @@ func (m *UpdateRaftVoterRequest) encode(e *codec.Encoder, b []byte, version int1
 			return e.InElement(b, "Listeners", j)
 		}
 	}
+
 	b = e.InField(m.KRaftVersionFeature.encode(e, b, version), "KRaftVersionFeature")
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *UpdateRaftVoterRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactNullString(b, i, &m.ClusterId, "ClusterId")
 	m.CurrentLeaderEpoch, i = d.Int32(b, i, "CurrentLeaderEpoch")
 	m.VoterId, i = d.Int32(b, i, "VoterId")
 	m.VoterDirectoryId, i = d.UUID(b, i, "VoterDirectoryId")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Listeners")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Listeners") // 5 is a lower bound on an element's size
 	if n > cap(m.Listeners) || m.Listeners == nil {
 		m.Listeners = make([]UpdateRaftVoterRequestListener, n)
 	}
@@ -210,17 +234,20 @@ func (m *UpdateRaftVoterRequest) decode(d *codec.Decoder, b []byte, i int, versi
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		i = d.CompactString(b, i, &elem.Host, "Host")
+
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "Port:2"), "Listeners", j)
 		}
 		elem.Port = binary.BigEndian.Uint16(b[i:])
 		i += 2
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Listeners", j)
 		}
 	}
+
 	if i >= 0 {
 		i = d.InField(m.KRaftVersionFeature.decode(d, b, i, version), "KRaftVersionFeature")
 	}
@@ -232,6 +259,7 @@ func (m *UpdateRaftVoterRequestKRaftVersionFeature) encode(e *codec.Encoder, b [
 	p := b[len(b)-4:]
 	binary.BigEndian.PutUint16(p, uint16(m.MinSupportedVersion))
 	binary.BigEndian.PutUint16(p[2:], uint16(m.MaxSupportedVersion))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

@@ -18,7 +18,7 @@ import (
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
 //	ErrorCode       0+        int16
-//	CurrentLeader   0+        CurrentLeader, tag 0
+//	CurrentLeader   0+        UpdateRaftVoterResponseCurrentLeader, tag 0
 type UpdateRaftVoterResponse struct {
 	// How long a quota makes this client wait, in milliseconds; 0 when no quota
 	// was exceeded.
@@ -33,7 +33,7 @@ type UpdateRaftVoterResponse struct {
 	// Nil means all defaults.
 	CurrentLeader *UpdateRaftVoterResponseCurrentLeader
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // UpdateRaftVoterResponseCurrentLeader is the type of
@@ -67,7 +67,7 @@ type UpdateRaftVoterResponseCurrentLeader struct {
 	// TCP port of the leader on that listener; 0 when there is none.
 	Port int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewUpdateRaftVoterResponse returns an UpdateRaftVoterResponse with all
@@ -119,7 +119,7 @@ func (m *UpdateRaftVoterResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *UpdateRaftVoterResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&updateRaftVoterResponseInfo, version, m == nil)
@@ -147,23 +147,28 @@ func (m *UpdateRaftVoterResponseCurrentLeader) SetDefaults() {
 	}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *UpdateRaftVoterResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
 	p := b[len(b)-6:]
 	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
 	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+
 	if m.CurrentLeader != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *UpdateRaftVoterResponse) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if m.CurrentLeader != nil && !m.CurrentLeader.isDefault() {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if m.CurrentLeader != nil && !m.CurrentLeader.isDefault() {
 		b, start = e.BeginTag(b, 0)
@@ -172,22 +177,28 @@ func (m *UpdateRaftVoterResponse) encodeTags(e *codec.Encoder, b []byte, version
 		}
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *UpdateRaftVoterResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.CurrentLeader = nil
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *UpdateRaftVoterResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
 	var found [1]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -203,6 +214,7 @@ func (m *UpdateRaftVoterResponse) decodeTags(d *codec.Decoder, b []byte, i int, 
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.CurrentLeader = nil
 	}
@@ -223,6 +235,7 @@ func (m *UpdateRaftVoterResponseCurrentLeader) encode(e *codec.Encoder, b []byte
 	p := b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.LeaderId))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderEpoch))
+
 	b = e.String(b, codec.Compact, m.Host, "Host")
 	b = binary.BigEndian.AppendUint32(b, uint32(m.Port))
 	return e.UnknownTags(b, m.UnknownTags)

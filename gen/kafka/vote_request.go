@@ -24,7 +24,7 @@ import (
 //	field      versions  wire type
 //	ClusterId  0+        string, nullable
 //	VoterId    1+        int32
-//	Topics     0+        []TopicData
+//	Topics     0+        []VoteRequestTopicData
 type VoteRequest struct {
 	// ID of the cluster that the sender belongs to, which must be the
 	// receiver's cluster; null skips the check.
@@ -35,21 +35,21 @@ type VoteRequest struct {
 	// Node ID of the voter that the request is for (KIP-853); -1 when it is not
 	// given.
 	//
-	// Versions 1+ (omitted in others), default -1.
+	// Versions 1+ (silently omitted in others), default -1.
 	VoterId int32
 
 	// Partitions to elect a leader for, grouped by topic; in practice only
 	// __cluster_metadata.
 	Topics []VoteRequestTopicData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // VoteRequestTopicData is an element of VoteRequest.Topics.
 //
 //	field       versions  wire type
 //	TopicName   0+        string
-//	Partitions  0+        []PartitionData
+//	Partitions  0+        []VoteRequestPartitionData
 type VoteRequestTopicData struct {
 	// Name of the topic that this entry describes.
 	TopicName string
@@ -58,7 +58,7 @@ type VoteRequestTopicData struct {
 	// 0.
 	Partitions []VoteRequestPartitionData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // VoteRequestPartitionData is an element of VoteRequestTopicData.Partitions.
@@ -86,13 +86,13 @@ type VoteRequestPartitionData struct {
 	// UUID of the log directory of the controller that asks for the vote
 	// (KIP-853).
 	//
-	// Versions 1+ (omitted in others).
+	// Versions 1+ (silently omitted in others).
 	ReplicaDirectoryId kwire.UUID
 
 	// UUID of the log directory of the voter that receives the request
 	// (KIP-853).
 	//
-	// Versions 1+ (omitted in others).
+	// Versions 1+ (silently omitted in others).
 	VoterDirectoryId kwire.UUID
 
 	// Leader epoch of the last record in the sender's log. The voter compares
@@ -109,7 +109,7 @@ type VoteRequestPartitionData struct {
 	// Versions 2+.
 	PreVote bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewVoteRequest returns a VoteRequest with all fields set to their defaults.
@@ -140,6 +140,10 @@ func (m *VoteRequest) SetDefaults() {
 	}
 }
 
+// NewResponse returns the response to this request: a VoteResponse with all
+// fields set to their defaults.
+func (*VoteRequest) NewResponse() *VoteResponse { return NewVoteResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *VoteRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 2 {
@@ -156,7 +160,7 @@ func (m *VoteRequest) EncodedSize(version int16) (int, error) { return codec.Enc
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *VoteRequest) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *VoteRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&voteRequestInfo, version, m == nil)
@@ -183,16 +187,18 @@ func NewVoteRequestPartitionData() *VoteRequestPartitionData { return new(VoteRe
 // SetDefaults sets all fields to their defaults.
 func (m *VoteRequestPartitionData) SetDefaults() { *m = VoteRequestPartitionData{} }
 
-// voteRequestSlabs batches the allocations of nested slices.
+// voteRequestSlabs batches the allocations of nested slices. See [codec.Slab].
 type voteRequestSlabs struct {
 	voteRequestPartitionDataList codec.Slab[VoteRequestPartitionData]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *VoteRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.CompactNullString(b, m.ClusterId, "ClusterId")
 	if version >= 1 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.VoterId))
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -202,9 +208,12 @@ func (m *VoteRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *VoteRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *voteRequestSlabs) int {
 	i = d.CompactNullString(b, i, &m.ClusterId, "ClusterId")
 	if version >= 1 {
@@ -212,12 +221,13 @@ func (m *VoteRequest) decode(d *codec.Decoder, b []byte, i int, version int16, s
 	} else {
 		m.VoterId = -1
 	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[VoteRequestTopicData](n, &slabs.voteRequestPartitionDataList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -225,11 +235,13 @@ func (m *VoteRequest) decode(d *codec.Decoder, b []byte, i int, version int16, s
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *VoteRequestTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -241,35 +253,40 @@ func (m *VoteRequestTopicData) encode(e *codec.Encoder, b []byte, version int16)
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint32(p[4:], uint32(elem.ReplicaEpoch))
 		binary.BigEndian.PutUint32(p[8:], uint32(elem.ReplicaId))
+
 		if version >= 1 {
 			b = codec.Extend(b, 32)
 			p = b[len(b)-32:]
 			copy(p, elem.ReplicaDirectoryId[:])
 			copy(p[16:], elem.VoterDirectoryId[:])
 		}
+
 		b = codec.Extend(b, 12)
 		p = b[len(b)-12:]
 		binary.BigEndian.PutUint32(p, uint32(elem.LastOffsetEpoch))
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.LastOffset))
+
 		if version >= 2 {
 			b = append(b, codec.BoolByte(elem.PreVote))
 		} else if elem.PreVote {
 			return e.InElement(e.NotInVersion("PreVote"), "Partitions", j)
 		}
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *VoteRequestTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *voteRequestSlabs, groups int) int {
+func (m *VoteRequestTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *voteRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 25, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 25, "Partitions") // 25 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.voteRequestPartitionDataList.Make(n, groups, (len(b)-i)/25)
+		m.Partitions = slabs.voteRequestPartitionDataList.Make(n, remaining, (len(b)-i)/25)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -282,6 +299,7 @@ func (m *VoteRequestTopicData) decode(d *codec.Decoder, b []byte, i int, version
 		elem.ReplicaEpoch = int32(binary.BigEndian.Uint32(p[4:]))
 		elem.ReplicaId = int32(binary.BigEndian.Uint32(p[8:]))
 		i += 12
+
 		if version >= 1 {
 			if len(b)-i < 32 {
 				return d.InElement(d.ShortRun(b, i, "ReplicaDirectoryId:16 VoterDirectoryId:16"), "Partitions", j)
@@ -294,6 +312,7 @@ func (m *VoteRequestTopicData) decode(d *codec.Decoder, b []byte, i int, version
 			elem.ReplicaDirectoryId = kwire.UUID{}
 			elem.VoterDirectoryId = kwire.UUID{}
 		}
+
 		if len(b)-i < 12 {
 			return d.InElement(d.ShortRun(b, i, "LastOffsetEpoch:4 LastOffset:8"), "Partitions", j)
 		}
@@ -301,6 +320,7 @@ func (m *VoteRequestTopicData) decode(d *codec.Decoder, b []byte, i int, version
 		elem.LastOffsetEpoch = int32(binary.BigEndian.Uint32(p))
 		elem.LastOffset = int64(binary.BigEndian.Uint64(p[4:]))
 		i += 12
+
 		if version >= 2 {
 			if len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "PreVote:1"), "Partitions", j)
@@ -310,11 +330,13 @@ func (m *VoteRequestTopicData) decode(d *codec.Decoder, b []byte, i int, version
 		} else {
 			elem.PreVote = false
 		}
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

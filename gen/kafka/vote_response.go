@@ -21,8 +21,8 @@ import (
 //
 //	field          versions  wire type
 //	ErrorCode      0+        int16
-//	Topics         0+        []TopicData
-//	NodeEndpoints  1+        []NodeEndpoint, tag 0
+//	Topics         0+        []VoteResponseTopicData
+//	NodeEndpoints  1+        []VoteResponseNodeEndpoint, tag 0
 type VoteResponse struct {
 	// Error code that applies to the request as a whole; 0 means success.
 	ErrorCode kerror.Code
@@ -35,14 +35,14 @@ type VoteResponse struct {
 	// Versions 1+.
 	NodeEndpoints []VoteResponseNodeEndpoint
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // VoteResponseTopicData is an element of VoteResponse.Topics.
 //
 //	field       versions  wire type
 //	TopicName   0+        string
-//	Partitions  0+        []PartitionData
+//	Partitions  0+        []VoteResponsePartitionData
 type VoteResponseTopicData struct {
 	// Name of the topic that this entry describes.
 	TopicName string
@@ -50,7 +50,7 @@ type VoteResponseTopicData struct {
 	// Answers for each partition of this topic.
 	Partitions []VoteResponsePartitionData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // VoteResponsePartitionData is an element of VoteResponseTopicData.Partitions.
@@ -78,7 +78,7 @@ type VoteResponsePartitionData struct {
 	// pre-vote.
 	VoteGranted bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // VoteResponseNodeEndpoint is an element of VoteResponse.NodeEndpoints.
@@ -103,7 +103,7 @@ type VoteResponseNodeEndpoint struct {
 	// Versions 1+.
 	Port uint16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewVoteResponse returns a VoteResponse with all fields set to their
@@ -126,6 +126,17 @@ func (*VoteResponse) Info() kwire.Info { return voteResponseInfo }
 // SetDefaults sets all fields to their defaults.
 func (m *VoteResponse) SetDefaults() { *m = VoteResponse{} }
 
+// FindNodeEndpoint returns the first element of NodeEndpoints with the given
+// key, or nil if there is none. It uses linear search.
+func (m *VoteResponse) FindNodeEndpoint(nodeId int32) *VoteResponseNodeEndpoint {
+	for i := range m.NodeEndpoints {
+		if e := &m.NodeEndpoints[i]; e.NodeId == nodeId {
+			return e
+		}
+	}
+	return nil
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *VoteResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 2 {
@@ -142,7 +153,7 @@ func (m *VoteResponse) EncodedSize(version int16) (int, error) { return codec.En
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *VoteResponse) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *VoteResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&voteResponseInfo, version, m == nil)
@@ -176,36 +187,44 @@ func NewVoteResponseNodeEndpoint() *VoteResponseNodeEndpoint { return new(VoteRe
 // SetDefaults sets all fields to their defaults.
 func (m *VoteResponseNodeEndpoint) SetDefaults() { *m = VoteResponseNodeEndpoint{} }
 
-// voteResponseSlabs batches the allocations of nested slices.
+// voteResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type voteResponseSlabs struct {
 	voteResponsePartitionDataList codec.Slab[VoteResponsePartitionData]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *VoteResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
 		if b = m.Topics[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	if version == 0 {
 		if len(m.NodeEndpoints) != 0 {
 			return e.NotInVersion("NodeEndpoints")
 		}
 	}
+
 	if len(m.NodeEndpoints) != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *VoteResponse) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if version >= 1 && len(m.NodeEndpoints) != 0 {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if version >= 1 && len(m.NodeEndpoints) != 0 {
 		b, start = e.BeginTag(b, 0)
@@ -220,16 +239,20 @@ func (m *VoteResponse) encodeTags(e *codec.Encoder, b []byte, version int16) []b
 		}
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *VoteResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *voteResponseSlabs) int {
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[VoteResponseTopicData](n, &slabs.voteResponsePartitionDataList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -237,17 +260,20 @@ func (m *VoteResponse) decode(d *codec.Decoder, b []byte, i int, version int16, 
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.NodeEndpoints = nil
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *VoteResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *voteResponseSlabs) int {
 	var found [1]bool
 	var n int
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -258,7 +284,7 @@ func (m *VoteResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int
 				continue
 			}
 			found[0], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 8, "NodeEndpoints")
+			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 8, "NodeEndpoints") // 8 is a lower bound on an element's size
 			d.ExpectTopics(n)
 			if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
 				m.NodeEndpoints = make([]VoteResponseNodeEndpoint, n)
@@ -274,6 +300,7 @@ func (m *VoteResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.NodeEndpoints = nil
 	}
@@ -282,6 +309,7 @@ func (m *VoteResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int
 
 func (m *VoteResponseTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -295,20 +323,23 @@ func (m *VoteResponseTopicData) encode(e *codec.Encoder, b []byte, version int16
 		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderId))
 		binary.BigEndian.PutUint32(p[10:], uint32(elem.LeaderEpoch))
 		p[14] = codec.BoolByte(elem.VoteGranted)
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *VoteResponseTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *voteResponseSlabs, groups int) int {
+func (m *VoteResponseTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *voteResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 16, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 16, "Partitions") // 16 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.voteResponsePartitionDataList.Make(n, groups, (len(b)-i)/16)
+		m.Partitions = slabs.voteResponsePartitionDataList.Make(n, remaining, (len(b)-i)/16)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -323,12 +354,14 @@ func (m *VoteResponseTopicData) decode(d *codec.Decoder, b []byte, i int, versio
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[10:]))
 		elem.VoteGranted = p[14] != 0
 		i += 15
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -345,11 +378,14 @@ func (m *VoteResponseNodeEndpoint) decode(d *codec.Decoder, b []byte, i int, ver
 	}
 	m.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	i = d.CompactString(b, i, &m.Host, "Host")
+
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "Port:2")
 	}
 	m.Port = binary.BigEndian.Uint16(b[i:])
 	i += 2
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -16,7 +16,7 @@ import (
 //
 //	field    versions  wire type
 //	Version  0+        int16
-//	Voters   0+        []Voter
+//	Voters   0+        []VotersRecordVoter
 type VotersRecord struct {
 	// Schema version of the rest of the record.
 	Version int16
@@ -24,7 +24,7 @@ type VotersRecord struct {
 	// Controllers that make up the quorum, one entry for each.
 	Voters []VotersRecordVoter
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // VotersRecordVoter is an element of VotersRecord.Voters.
@@ -32,8 +32,8 @@ type VotersRecord struct {
 //	field                versions  wire type
 //	VoterId              0+        int32
 //	VoterDirectoryId     0+        uuid
-//	Endpoints            0+        []Endpoint
-//	KRaftVersionFeature  0+        KRaftVersionFeature
+//	Endpoints            0+        []VotersRecordEndpoint
+//	KRaftVersionFeature  0+        VotersRecordKRaftVersionFeature
 type VotersRecordVoter struct {
 	// Node ID of the controller that is a voter.
 	VoterId int32
@@ -48,7 +48,7 @@ type VotersRecordVoter struct {
 	// Range of kraft.version levels that the replica supports (KIP-853).
 	KRaftVersionFeature VotersRecordKRaftVersionFeature
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // VotersRecordEndpoint is an element of VotersRecordVoter.Endpoints.
@@ -69,7 +69,7 @@ type VotersRecordEndpoint struct {
 	// TCP port that the listener accepts connections on.
 	Port uint16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // VotersRecordKRaftVersionFeature is the type of
@@ -85,7 +85,7 @@ type VotersRecordKRaftVersionFeature struct {
 	// Highest level of kraft.version that the replica supports.
 	MaxSupportedVersion int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewVotersRecord returns a VotersRecord with all fields set to their
@@ -123,7 +123,7 @@ func (m *VotersRecord) EncodedSize(version int16) (int, error) { return codec.En
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *VotersRecord) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *VotersRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&votersRecordInfo, version, m == nil)
@@ -143,6 +143,17 @@ func NewVotersRecordVoter() *VotersRecordVoter { return new(VotersRecordVoter) }
 // SetDefaults sets all fields to their defaults.
 func (m *VotersRecordVoter) SetDefaults() { *m = VotersRecordVoter{} }
 
+// FindEndpoint returns the first element of Endpoints with the given key, or
+// nil if there is none. It uses linear search.
+func (m *VotersRecordVoter) FindEndpoint(name string) *VotersRecordEndpoint {
+	for i := range m.Endpoints {
+		if e := &m.Endpoints[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
 // NewVotersRecordEndpoint returns a VotersRecordEndpoint with all fields set
 // to their defaults.
 func NewVotersRecordEndpoint() *VotersRecordEndpoint { return new(VotersRecordEndpoint) }
@@ -159,29 +170,36 @@ func NewVotersRecordKRaftVersionFeature() *VotersRecordKRaftVersionFeature {
 // SetDefaults sets all fields to their defaults.
 func (m *VotersRecordKRaftVersionFeature) SetDefaults() { *m = VotersRecordKRaftVersionFeature{} }
 
-// votersRecordSlabs batches the allocations of nested slices.
+// votersRecordSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type votersRecordSlabs struct {
 	votersRecordEndpointList codec.Slab[VotersRecordEndpoint]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *VotersRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(m.Version))
+
 	b = codec.AppendCompactLen(b, len(m.Voters))
 	for j := range m.Voters {
 		if b = m.Voters[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Voters", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *VotersRecord) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *votersRecordSlabs) int {
 	m.Version, i = d.Int16(b, i, "Version")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 27, "Voters")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 27, "Voters") // 27 is a lower bound on an element's size
 	if n > cap(m.Voters) || m.Voters == nil {
 		m.Voters = codec.MakeOuter[VotersRecordVoter](n, &slabs.votersRecordEndpointList)
 	} else if n > len(m.Voters) {
-		clear(m.Voters[len(m.Voters):n])
+		clear(m.Voters[len(m.Voters):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Voters = m.Voters[:n]
 	for j := range m.Voters {
@@ -189,6 +207,7 @@ func (m *VotersRecord) decode(d *codec.Decoder, b []byte, i int, version int16, 
 			return d.InElement(i, "Voters", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -197,6 +216,7 @@ func (m *VotersRecordVoter) encode(e *codec.Encoder, b []byte, version int16) []
 	p := b[len(b)-20:]
 	binary.BigEndian.PutUint32(p, uint32(m.VoterId))
 	copy(p[4:], m.VoterDirectoryId[:])
+
 	b = codec.AppendCompactLen(b, len(m.Endpoints))
 	for j, list := 0, m.Endpoints; j < len(list); j++ {
 		elem := &list[j]
@@ -208,11 +228,12 @@ func (m *VotersRecordVoter) encode(e *codec.Encoder, b []byte, version int16) []
 			return e.InElement(b, "Endpoints", j)
 		}
 	}
+
 	b = e.InField(m.KRaftVersionFeature.encode(e, b, version), "KRaftVersionFeature")
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *VotersRecordVoter) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *votersRecordSlabs, groups int) int {
+func (m *VotersRecordVoter) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *votersRecordSlabs, remaining int) int {
 	if len(b)-i < 20 {
 		return d.ShortRun(b, i, "VoterId:4 VoterDirectoryId:16")
 	}
@@ -220,26 +241,30 @@ func (m *VotersRecordVoter) decode(d *codec.Decoder, b []byte, i int, version in
 	m.VoterId = int32(binary.BigEndian.Uint32(p))
 	m.VoterDirectoryId = kwire.UUID(p[4:])
 	i += 20
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Endpoints")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Endpoints") // 5 is a lower bound on an element's size
 	if n > cap(m.Endpoints) || m.Endpoints == nil {
-		m.Endpoints = slabs.votersRecordEndpointList.Make(n, groups, (len(b)-i)/5)
+		m.Endpoints = slabs.votersRecordEndpointList.Make(n, remaining, (len(b)-i)/5)
 	}
 	m.Endpoints = m.Endpoints[:n]
 	for j, list := 0, m.Endpoints; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		i = d.CompactString(b, i, &elem.Host, "Host")
+
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "Port:2"), "Endpoints", j)
 		}
 		elem.Port = binary.BigEndian.Uint16(b[i:])
 		i += 2
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Endpoints", j)
 		}
 	}
+
 	if i >= 0 {
 		i = d.InField(m.KRaftVersionFeature.decode(d, b, i, version), "KRaftVersionFeature")
 	}
@@ -251,6 +276,7 @@ func (m *VotersRecordKRaftVersionFeature) encode(e *codec.Encoder, b []byte, ver
 	p := b[len(b)-4:]
 	binary.BigEndian.PutUint16(p, uint16(m.MinSupportedVersion))
 	binary.BigEndian.PutUint16(p[2:], uint16(m.MaxSupportedVersion))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -262,5 +288,6 @@ func (m *VotersRecordKRaftVersionFeature) decode(d *codec.Decoder, b []byte, i i
 	m.MinSupportedVersion = int16(binary.BigEndian.Uint16(p))
 	m.MaxSupportedVersion = int16(binary.BigEndian.Uint16(p[2:]))
 	i += 4
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -20,7 +20,7 @@ import (
 //
 //	field    versions  wire type
 //	GroupId  0+        string
-//	Topics   0+        []WriteStateData
+//	Topics   0+        []WriteShareGroupStateRequestWriteStateData
 type WriteShareGroupStateRequest struct {
 	// Group ID of the share group (KIP-932).
 	GroupId string
@@ -28,7 +28,7 @@ type WriteShareGroupStateRequest struct {
 	// State to store, grouped by topic.
 	Topics []WriteShareGroupStateRequestWriteStateData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // WriteShareGroupStateRequestWriteStateData is an element of
@@ -36,7 +36,7 @@ type WriteShareGroupStateRequest struct {
 //
 //	field       versions  wire type
 //	TopicId     0+        uuid
-//	Partitions  0+        []PartitionData
+//	Partitions  0+        []WriteShareGroupStateRequestPartitionData
 type WriteShareGroupStateRequestWriteStateData struct {
 	// UUID of the topic whose share-partitions follow (KIP-932).
 	TopicId kwire.UUID
@@ -44,7 +44,7 @@ type WriteShareGroupStateRequestWriteStateData struct {
 	// State of each share-partition of this topic.
 	Partitions []WriteShareGroupStateRequestPartitionData
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // WriteShareGroupStateRequestPartitionData is an element of
@@ -60,7 +60,7 @@ type WriteShareGroupStateRequestWriteStateData struct {
 //	LeaderEpoch            0+        int32
 //	StartOffset            0+        int64
 //	DeliveryCompleteCount  1+        int32
-//	StateBatches           0+        []StateBatch
+//	StateBatches           0+        []WriteShareGroupStateRequestStateBatch
 type WriteShareGroupStateRequestPartitionData struct {
 	// Partition number within the topic, counted from 0.
 	Partition int32
@@ -80,14 +80,14 @@ type WriteShareGroupStateRequestPartitionData struct {
 	// Number of offsets at or after StartOffset whose delivery is finished,
 	// used to work out the group's lag (KIP-1226); -1 when unknown.
 	//
-	// Versions 1+ (omitted in others), default -1.
+	// Versions 1+ (silently omitted in others), default -1.
 	DeliveryCompleteCount int32
 
 	// Ranges of records whose delivery state has changed; they are merged into
 	// the stored state.
 	StateBatches []WriteShareGroupStateRequestStateBatch
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // WriteShareGroupStateRequestStateBatch is an element of
@@ -112,7 +112,7 @@ type WriteShareGroupStateRequestStateBatch struct {
 	// How often these records have been handed to a consumer so far.
 	DeliveryCount int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewWriteShareGroupStateRequest returns a WriteShareGroupStateRequest with
@@ -138,6 +138,12 @@ func (*WriteShareGroupStateRequest) Info() kwire.Info { return writeShareGroupSt
 // SetDefaults sets all fields to their defaults.
 func (m *WriteShareGroupStateRequest) SetDefaults() { *m = WriteShareGroupStateRequest{} }
 
+// NewResponse returns the response to this request: a
+// WriteShareGroupStateResponse with all fields set to their defaults.
+func (*WriteShareGroupStateRequest) NewResponse() *WriteShareGroupStateResponse {
+	return NewWriteShareGroupStateResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *WriteShareGroupStateRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 1 {
@@ -158,7 +164,7 @@ func (m *WriteShareGroupStateRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *WriteShareGroupStateRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&writeShareGroupStateRequestInfo, version, m == nil)
@@ -211,13 +217,16 @@ func (m *WriteShareGroupStateRequestStateBatch) SetDefaults() {
 }
 
 // writeShareGroupStateRequestSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type writeShareGroupStateRequestSlabs struct {
 	writeShareGroupStateRequestPartitionDataList codec.Slab[WriteShareGroupStateRequestPartitionData]
 	writeShareGroupStateRequestStateBatchList    codec.Slab[WriteShareGroupStateRequestStateBatch]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *WriteShareGroupStateRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
 		return b
@@ -227,16 +236,20 @@ func (m *WriteShareGroupStateRequest) encode(e *codec.Encoder, b []byte, version
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *WriteShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeShareGroupStateRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[WriteShareGroupStateRequestWriteStateData](n, &slabs.writeShareGroupStateRequestPartitionDataList)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
 	for j := range m.Topics {
@@ -244,39 +257,44 @@ func (m *WriteShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int, 
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *WriteShareGroupStateRequestWriteStateData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j := range m.Partitions {
 		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *WriteShareGroupStateRequestWriteStateData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeShareGroupStateRequestSlabs, groups int) int {
+func (m *WriteShareGroupStateRequestWriteStateData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeShareGroupStateRequestSlabs, remaining int) int {
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 22, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 22, "Partitions") // 22 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.writeShareGroupStateRequestPartitionDataList.Make(n, groups, (len(b)-i)/22)
+		m.Partitions = slabs.writeShareGroupStateRequestPartitionDataList.Make(n, remaining, (len(b)-i)/22)
 	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n])
+		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Partitions = m.Partitions[:n]
-	partitionsLeft := codec.Groups(groups, len(m.Partitions))
+	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -287,9 +305,11 @@ func (m *WriteShareGroupStateRequestPartitionData) encode(e *codec.Encoder, b []
 	binary.BigEndian.PutUint32(p[4:], uint32(m.StateEpoch))
 	binary.BigEndian.PutUint32(p[8:], uint32(m.LeaderEpoch))
 	binary.BigEndian.PutUint64(p[12:], uint64(m.StartOffset))
+
 	if version >= 1 {
 		b = binary.BigEndian.AppendUint32(b, uint32(m.DeliveryCompleteCount))
 	}
+
 	b = codec.AppendCompactLen(b, len(m.StateBatches))
 	for j, list := 0, m.StateBatches; j < len(list); j++ {
 		elem := &list[j]
@@ -299,16 +319,18 @@ func (m *WriteShareGroupStateRequestPartitionData) encode(e *codec.Encoder, b []
 		binary.BigEndian.PutUint64(p[8:], uint64(elem.LastOffset))
 		p[16] = byte(elem.DeliveryState)
 		binary.BigEndian.PutUint16(p[17:], uint16(elem.DeliveryCount))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "StateBatches", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *WriteShareGroupStateRequestPartitionData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeShareGroupStateRequestSlabs, groups int) int {
+func (m *WriteShareGroupStateRequestPartitionData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeShareGroupStateRequestSlabs, remaining int) int {
 	if len(b)-i < 20 {
 		return d.ShortRun(b, i, "Partition:4 StateEpoch:4 LeaderEpoch:4 StartOffset:8")
 	}
@@ -318,6 +340,7 @@ func (m *WriteShareGroupStateRequestPartitionData) decode(d *codec.Decoder, b []
 	m.LeaderEpoch = int32(binary.BigEndian.Uint32(p[8:]))
 	m.StartOffset = int64(binary.BigEndian.Uint64(p[12:]))
 	i += 20
+
 	if version >= 1 {
 		if len(b)-i < 4 {
 			return d.ShortRun(b, i, "DeliveryCompleteCount:4")
@@ -327,9 +350,10 @@ func (m *WriteShareGroupStateRequestPartitionData) decode(d *codec.Decoder, b []
 	} else {
 		m.DeliveryCompleteCount = -1
 	}
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "StateBatches")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "StateBatches") // 20 is a lower bound on an element's size
 	if n > cap(m.StateBatches) || m.StateBatches == nil {
-		m.StateBatches = slabs.writeShareGroupStateRequestStateBatchList.Make(n, groups, (len(b)-i)/20)
+		m.StateBatches = slabs.writeShareGroupStateRequestStateBatchList.Make(n, remaining, (len(b)-i)/20)
 	}
 	m.StateBatches = m.StateBatches[:n]
 	for j, list := 0, m.StateBatches; j < len(list); j++ {
@@ -343,11 +367,13 @@ func (m *WriteShareGroupStateRequestPartitionData) decode(d *codec.Decoder, b []
 		elem.DeliveryState = int8(p[16])
 		elem.DeliveryCount = int16(binary.BigEndian.Uint16(p[17:]))
 		i += 19
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "StateBatches", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

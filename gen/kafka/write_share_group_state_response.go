@@ -22,12 +22,12 @@ import (
 // Version 1 has the layout of version 0; only the request grew (KIP-1226).
 //
 //	field    versions  wire type
-//	Results  0+        []WriteStateResult
+//	Results  0+        []WriteShareGroupStateResponseWriteStateResult
 type WriteShareGroupStateResponse struct {
 	// Outcome of the write, grouped by topic.
 	Results []WriteShareGroupStateResponseWriteStateResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // WriteShareGroupStateResponseWriteStateResult is an element of
@@ -35,7 +35,7 @@ type WriteShareGroupStateResponse struct {
 //
 //	field       versions  wire type
 //	TopicId     0+        uuid
-//	Partitions  0+        []PartitionResult
+//	Partitions  0+        []WriteShareGroupStateResponsePartitionResult
 type WriteShareGroupStateResponseWriteStateResult struct {
 	// UUID of the topic whose share-partitions follow (KIP-932).
 	TopicId kwire.UUID
@@ -43,7 +43,7 @@ type WriteShareGroupStateResponseWriteStateResult struct {
 	// Outcome for each share-partition of this topic.
 	Partitions []WriteShareGroupStateResponsePartitionResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // WriteShareGroupStateResponsePartitionResult is an element of
@@ -66,7 +66,7 @@ type WriteShareGroupStateResponsePartitionResult struct {
 	// Can be null, default null.
 	ErrorMessage kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewWriteShareGroupStateResponse returns a WriteShareGroupStateResponse with
@@ -111,7 +111,7 @@ func (m *WriteShareGroupStateResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *WriteShareGroupStateResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&writeShareGroupStateResponseInfo, version, m == nil)
@@ -149,10 +149,12 @@ func (m *WriteShareGroupStateResponsePartitionResult) SetDefaults() {
 }
 
 // writeShareGroupStateResponseSlabs batches the allocations of nested slices.
+// See [codec.Slab].
 type writeShareGroupStateResponseSlabs struct {
 	writeShareGroupStateResponsePartitionResultList codec.Slab[WriteShareGroupStateResponsePartitionResult]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *WriteShareGroupStateResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Results))
 	for j := range m.Results {
@@ -160,15 +162,18 @@ func (m *WriteShareGroupStateResponse) encode(e *codec.Encoder, b []byte, versio
 			return e.InElement(b, "Results", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *WriteShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeShareGroupStateResponseSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results") // 18 is a lower bound on an element's size
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = codec.MakeOuter[WriteShareGroupStateResponseWriteStateResult](n, &slabs.writeShareGroupStateResponsePartitionResultList)
 	} else if n > len(m.Results) {
-		clear(m.Results[len(m.Results):n])
+		clear(m.Results[len(m.Results):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Results = m.Results[:n]
 	for j := range m.Results {
@@ -176,11 +181,13 @@ func (m *WriteShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int,
 			return d.InElement(i, "Results", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *WriteShareGroupStateResponseWriteStateResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
@@ -188,24 +195,27 @@ func (m *WriteShareGroupStateResponseWriteStateResult) encode(e *codec.Encoder, 
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+
 		b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *WriteShareGroupStateResponseWriteStateResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeShareGroupStateResponseSlabs, groups int) int {
+func (m *WriteShareGroupStateResponseWriteStateResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeShareGroupStateResponseSlabs, remaining int) int {
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions") // 8 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.writeShareGroupStateResponsePartitionResultList.Make(n, groups, (len(b)-i)/8)
+		m.Partitions = slabs.writeShareGroupStateResponsePartitionResultList.Make(n, remaining, (len(b)-i)/8)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -217,12 +227,14 @@ func (m *WriteShareGroupStateResponseWriteStateResult) decode(d *codec.Decoder, 
 		elem.Partition = int32(binary.BigEndian.Uint32(p))
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 		i += 6
+
 		i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

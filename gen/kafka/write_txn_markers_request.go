@@ -23,12 +23,12 @@ import (
 // checks the producer epoch (KIP-1228).
 //
 //	field    versions  wire type
-//	Markers  1+        []WritableTxnMarker
+//	Markers  1+        []WriteTxnMarkersRequestWritableTxnMarker
 type WriteTxnMarkersRequest struct {
 	// Transactions to end, one entry for each.
 	Markers []WriteTxnMarkersRequestWritableTxnMarker
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // WriteTxnMarkersRequestWritableTxnMarker is an element of
@@ -38,7 +38,7 @@ type WriteTxnMarkersRequest struct {
 //	ProducerId          1+        int64
 //	ProducerEpoch       1+        int16
 //	TransactionResult   1+        bool
-//	Topics              1+        []WritableTxnMarkerTopic
+//	Topics              1+        []WriteTxnMarkersRequestWritableTxnMarkerTopic
 //	CoordinatorEpoch    1+        int32
 //	TransactionVersion  2+        int8
 type WriteTxnMarkersRequestWritableTxnMarker struct {
@@ -62,10 +62,10 @@ type WriteTxnMarkersRequestWritableTxnMarker struct {
 	// 2 for producers whose epoch rises with every transaction (KIP-890), 0 or
 	// 1 for others.
 	//
-	// Versions 2+ (omitted in others).
+	// Versions 2+ (silently omitted in others).
 	TransactionVersion int8
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // WriteTxnMarkersRequestWritableTxnMarkerTopic is an element of
@@ -81,7 +81,7 @@ type WriteTxnMarkersRequestWritableTxnMarkerTopic struct {
 	// Numbers of the partitions to write the marker to.
 	PartitionIndexes []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewWriteTxnMarkersRequest returns a WriteTxnMarkersRequest with all fields
@@ -105,6 +105,12 @@ func (*WriteTxnMarkersRequest) Info() kwire.Info { return writeTxnMarkersRequest
 // SetDefaults sets all fields to their defaults.
 func (m *WriteTxnMarkersRequest) SetDefaults() { *m = WriteTxnMarkersRequest{} }
 
+// NewResponse returns the response to this request: a WriteTxnMarkersResponse
+// with all fields set to their defaults.
+func (*WriteTxnMarkersRequest) NewResponse() *WriteTxnMarkersResponse {
+	return NewWriteTxnMarkersResponse()
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *WriteTxnMarkersRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 1 || version > 2 {
@@ -125,7 +131,7 @@ func (m *WriteTxnMarkersRequest) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *WriteTxnMarkersRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&writeTxnMarkersRequestInfo, version, m == nil)
@@ -162,12 +168,14 @@ func (m *WriteTxnMarkersRequestWritableTxnMarkerTopic) SetDefaults() {
 	*m = WriteTxnMarkersRequestWritableTxnMarkerTopic{}
 }
 
-// writeTxnMarkersRequestSlabs batches the allocations of nested slices.
+// writeTxnMarkersRequestSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type writeTxnMarkersRequestSlabs struct {
 	int32s                                           codec.Slab[int32]
 	writeTxnMarkersRequestWritableTxnMarkerTopicList codec.Slab[WriteTxnMarkersRequestWritableTxnMarkerTopic]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *WriteTxnMarkersRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Markers))
 	for j := range m.Markers {
@@ -175,15 +183,18 @@ func (m *WriteTxnMarkersRequest) encode(e *codec.Encoder, b []byte, version int1
 			return e.InElement(b, "Markers", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *WriteTxnMarkersRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeTxnMarkersRequestSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 17, "Markers")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 17, "Markers") // 17 is a lower bound on an element's size
 	if n > cap(m.Markers) || m.Markers == nil {
 		m.Markers = codec.MakeOuter[WriteTxnMarkersRequestWritableTxnMarker](n, &slabs.writeTxnMarkersRequestWritableTxnMarkerTopicList)
 	} else if n > len(m.Markers) {
-		clear(m.Markers[len(m.Markers):n])
+		clear(m.Markers[len(m.Markers):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Markers = m.Markers[:n]
 	for j := range m.Markers {
@@ -191,6 +202,7 @@ func (m *WriteTxnMarkersRequest) decode(d *codec.Decoder, b []byte, i int, versi
 			return d.InElement(i, "Markers", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
@@ -200,6 +212,7 @@ func (m *WriteTxnMarkersRequestWritableTxnMarker) encode(e *codec.Encoder, b []b
 	binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
 	binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
 	p[10] = codec.BoolByte(m.TransactionResult)
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j, list := 0, m.Topics; j < len(list); j++ {
 		elem := &list[j]
@@ -210,6 +223,7 @@ func (m *WriteTxnMarkersRequestWritableTxnMarker) encode(e *codec.Encoder, b []b
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	b = binary.BigEndian.AppendUint32(b, uint32(m.CoordinatorEpoch))
 	if version >= 2 {
 		b = append(b, byte(m.TransactionVersion))
@@ -217,7 +231,7 @@ func (m *WriteTxnMarkersRequestWritableTxnMarker) encode(e *codec.Encoder, b []b
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *WriteTxnMarkersRequestWritableTxnMarker) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeTxnMarkersRequestSlabs, groups int) int {
+func (m *WriteTxnMarkersRequestWritableTxnMarker) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeTxnMarkersRequestSlabs, remaining int) int {
 	if len(b)-i < 11 {
 		return d.ShortRun(b, i, "ProducerId:8 ProducerEpoch:2 TransactionResult:1")
 	}
@@ -226,29 +240,32 @@ func (m *WriteTxnMarkersRequestWritableTxnMarker) decode(d *codec.Decoder, b []b
 	m.ProducerEpoch = int16(binary.BigEndian.Uint16(p[8:]))
 	m.TransactionResult = p[10] != 0
 	i += 11
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.writeTxnMarkersRequestWritableTxnMarkerTopicList.Make(n, groups, (len(b)-i)/3)
+		m.Topics = slabs.writeTxnMarkersRequestWritableTxnMarkerTopicList.Make(n, remaining, (len(b)-i)/3)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	topicsLeft := codec.Groups(groups, len(m.Topics))
+	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j, list := 0, m.Topics; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		i = d.CompactInt32s(b, i, &elem.PartitionIndexes, &slabs.int32s, topicsLeft-j, "PartitionIndexes")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "CoordinatorEpoch:4")
 	}
 	m.CoordinatorEpoch = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	if version >= 2 {
 		if len(b)-i < 1 {
 			return d.ShortRun(b, i, "TransactionVersion:1")
@@ -258,5 +275,6 @@ func (m *WriteTxnMarkersRequestWritableTxnMarker) decode(d *codec.Decoder, b []b
 	} else {
 		m.TransactionVersion = 0
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -23,12 +23,12 @@ import (
 // Version 2 has the layout of version 1; only the request grew (KIP-1228).
 //
 //	field    versions  wire type
-//	Markers  1+        []WritableTxnMarkerResult
+//	Markers  1+        []WriteTxnMarkersResponseWritableTxnMarkerResult
 type WriteTxnMarkersResponse struct {
 	// Outcome for each transaction.
 	Markers []WriteTxnMarkersResponseWritableTxnMarkerResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // WriteTxnMarkersResponseWritableTxnMarkerResult is an element of
@@ -36,7 +36,7 @@ type WriteTxnMarkersResponse struct {
 //
 //	field       versions  wire type
 //	ProducerId  1+        int64
-//	Topics      1+        []WritableTxnMarkerTopicResult
+//	Topics      1+        []WriteTxnMarkersResponseWritableTxnMarkerTopicResult
 type WriteTxnMarkersResponseWritableTxnMarkerResult struct {
 	// Producer ID whose transaction was to end.
 	ProducerId int64
@@ -44,7 +44,7 @@ type WriteTxnMarkersResponseWritableTxnMarkerResult struct {
 	// Outcome of the writing, grouped by topic.
 	Topics []WriteTxnMarkersResponseWritableTxnMarkerTopicResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // WriteTxnMarkersResponseWritableTxnMarkerTopicResult is an element of
@@ -52,7 +52,7 @@ type WriteTxnMarkersResponseWritableTxnMarkerResult struct {
 //
 //	field       versions  wire type
 //	Name        1+        string
-//	Partitions  1+        []WritableTxnMarkerPartitionResult
+//	Partitions  1+        []WriteTxnMarkersResponseWritableTxnMarkerPartitionResult
 type WriteTxnMarkersResponseWritableTxnMarkerTopicResult struct {
 	// Name of the topic that this entry describes.
 	Name string
@@ -60,7 +60,7 @@ type WriteTxnMarkersResponseWritableTxnMarkerTopicResult struct {
 	// Outcome for each partition of this topic.
 	Partitions []WriteTxnMarkersResponseWritableTxnMarkerPartitionResult
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // WriteTxnMarkersResponseWritableTxnMarkerPartitionResult is an element of
@@ -76,7 +76,7 @@ type WriteTxnMarkersResponseWritableTxnMarkerPartitionResult struct {
 	// Error code for this partition only; 0 means success.
 	ErrorCode kerror.Code
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewWriteTxnMarkersResponse returns a WriteTxnMarkersResponse with all fields
@@ -119,7 +119,7 @@ func (m *WriteTxnMarkersResponse) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *WriteTxnMarkersResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&writeTxnMarkersResponseInfo, version, m == nil)
@@ -168,12 +168,14 @@ func (m *WriteTxnMarkersResponseWritableTxnMarkerPartitionResult) SetDefaults() 
 	*m = WriteTxnMarkersResponseWritableTxnMarkerPartitionResult{}
 }
 
-// writeTxnMarkersResponseSlabs batches the allocations of nested slices.
+// writeTxnMarkersResponseSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type writeTxnMarkersResponseSlabs struct {
 	writeTxnMarkersResponseWritableTxnMarkerPartitionResultList codec.Slab[WriteTxnMarkersResponseWritableTxnMarkerPartitionResult]
 	writeTxnMarkersResponseWritableTxnMarkerTopicResultList     codec.Slab[WriteTxnMarkersResponseWritableTxnMarkerTopicResult]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *WriteTxnMarkersResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Markers))
 	for j := range m.Markers {
@@ -181,15 +183,18 @@ func (m *WriteTxnMarkersResponse) encode(e *codec.Encoder, b []byte, version int
 			return e.InElement(b, "Markers", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *WriteTxnMarkersResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeTxnMarkersResponseSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 10, "Markers")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 10, "Markers") // 10 is a lower bound on an element's size
 	if n > cap(m.Markers) || m.Markers == nil {
 		m.Markers = codec.MakeOuter[WriteTxnMarkersResponseWritableTxnMarkerResult](n, &slabs.writeTxnMarkersResponseWritableTxnMarkerTopicResultList)
 	} else if n > len(m.Markers) {
-		clear(m.Markers[len(m.Markers):n])
+		clear(m.Markers[len(m.Markers):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Markers = m.Markers[:n]
 	for j := range m.Markers {
@@ -197,44 +202,50 @@ func (m *WriteTxnMarkersResponse) decode(d *codec.Decoder, b []byte, i int, vers
 			return d.InElement(i, "Markers", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *WriteTxnMarkersResponseWritableTxnMarkerResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint64(b, uint64(m.ProducerId))
+
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
 		if b = m.Topics[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *WriteTxnMarkersResponseWritableTxnMarkerResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeTxnMarkersResponseSlabs, groups int) int {
+func (m *WriteTxnMarkersResponseWritableTxnMarkerResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeTxnMarkersResponseSlabs, remaining int) int {
 	if len(b)-i < 8 {
 		return d.ShortRun(b, i, "ProducerId:8")
 	}
 	m.ProducerId = int64(binary.BigEndian.Uint64(b[i:]))
 	i += 8
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.writeTxnMarkersResponseWritableTxnMarkerTopicResultList.Make(n, groups, (len(b)-i)/3)
+		m.Topics = slabs.writeTxnMarkersResponseWritableTxnMarkerTopicResultList.Make(n, remaining, (len(b)-i)/3)
 	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n])
+		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	topicsLeft := codec.Groups(groups, len(m.Topics))
+	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, topicsLeft-j); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *WriteTxnMarkersResponseWritableTxnMarkerTopicResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
+
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -245,20 +256,23 @@ func (m *WriteTxnMarkersResponseWritableTxnMarkerTopicResult) encode(e *codec.En
 		p := b[len(b)-6:]
 		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
 		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *WriteTxnMarkersResponseWritableTxnMarkerTopicResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeTxnMarkersResponseSlabs, groups int) int {
+func (m *WriteTxnMarkersResponseWritableTxnMarkerTopicResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeTxnMarkersResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Partitions")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Partitions") // 7 is a lower bound on an element's size
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.writeTxnMarkersResponseWritableTxnMarkerPartitionResultList.Make(n, groups, (len(b)-i)/7)
+		m.Partitions = slabs.writeTxnMarkersResponseWritableTxnMarkerPartitionResultList.Make(n, remaining, (len(b)-i)/7)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -270,11 +284,13 @@ func (m *WriteTxnMarkersResponseWritableTxnMarkerTopicResult) decode(d *codec.De
 		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
 		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
 		i += 6
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

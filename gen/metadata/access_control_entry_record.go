@@ -53,7 +53,7 @@ type AccessControlEntryRecord struct {
 	// Effect of the entry: 2 denies the operation, 3 allows it.
 	PermissionType int8
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewAccessControlEntryRecord returns an AccessControlEntryRecord with all
@@ -95,7 +95,7 @@ func (m *AccessControlEntryRecord) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AccessControlEntryRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&accessControlEntryRecordInfo, version, m == nil)
@@ -107,22 +107,28 @@ func (m *AccessControlEntryRecord) DecodeWith(src []byte, version int16, flags k
 	return d.End(src, i, &accessControlEntryRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *AccessControlEntryRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 17)
 	p := b[len(b)-17:]
 	copy(p, m.Id[:])
 	p[16] = byte(m.ResourceType)
+
 	b = append(e.CompactStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
 	b = append(b, byte(m.PatternType))
 	b = append(e.CompactStringLen(b, len(m.Principal), "Principal"), m.Principal...)
 	b = append(e.CompactStringLen(b, len(m.Host), "Host"), m.Host...)
+
 	b = codec.Extend(b, 2)
 	p = b[len(b)-2:]
 	p[0] = byte(m.Operation)
 	p[1] = byte(m.PermissionType)
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *AccessControlEntryRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Id, i = d.UUID(b, i, "Id")
 	m.ResourceType, i = d.Int8(b, i, "ResourceType")

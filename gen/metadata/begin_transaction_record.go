@@ -22,7 +22,7 @@ type BeginTransactionRecord struct {
 	// Can be null, default null.
 	Name kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewBeginTransactionRecord returns a BeginTransactionRecord with all fields
@@ -64,7 +64,7 @@ func (m *BeginTransactionRecord) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *BeginTransactionRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&beginTransactionRecordInfo, version, m == nil)
@@ -76,39 +76,48 @@ func (m *BeginTransactionRecord) DecodeWith(src []byte, version int16, flags kwi
 	return d.End(src, i, &beginTransactionRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *BeginTransactionRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if m.Name.Valid || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *BeginTransactionRecord) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if m.Name.Valid {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if m.Name.Valid {
 		b, start = e.BeginTag(b, 0)
 		b = e.NullString(b, codec.Compact, m.Name, "Name")
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *BeginTransactionRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.Name = kwire.NullString{}
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *BeginTransactionRecord) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
 	var found [1]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -121,6 +130,7 @@ func (m *BeginTransactionRecord) decodeTags(d *codec.Decoder, b []byte, i int, v
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.Name = kwire.NullString{}
 	}

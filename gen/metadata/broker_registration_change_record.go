@@ -57,7 +57,7 @@ type BrokerRegistrationChangeRecord struct {
 	// Versions 3+, can be null, default null.
 	CordonedLogDirs []kwire.UUID
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewBrokerRegistrationChangeRecord returns a BrokerRegistrationChangeRecord
@@ -101,7 +101,7 @@ func (m *BrokerRegistrationChangeRecord) Decode(src []byte, version int16) error
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *BrokerRegistrationChangeRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 3 {
 		return codec.Unsupported(&brokerRegistrationChangeRecordInfo, version, m == nil)
@@ -112,11 +112,13 @@ func (m *BrokerRegistrationChangeRecord) DecodeWith(src []byte, version int16, f
 	return d.End(src, i, &brokerRegistrationChangeRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *BrokerRegistrationChangeRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
 	p := b[len(b)-12:]
 	binary.BigEndian.PutUint32(p, uint32(m.BrokerId))
 	binary.BigEndian.PutUint64(p[4:], uint64(m.BrokerEpoch))
+
 	if version == 0 {
 		if m.InControlledShutdown != 0 {
 			return e.NotInVersion("InControlledShutdown")
@@ -132,12 +134,15 @@ func (m *BrokerRegistrationChangeRecord) encode(e *codec.Encoder, b []byte, vers
 			return e.NotInVersion("CordonedLogDirs")
 		}
 	}
+
 	if m.Fenced != 0 || m.InControlledShutdown != 0 || len(m.LogDirs) != 0 || m.CordonedLogDirs != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *BrokerRegistrationChangeRecord) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if m.Fenced != 0 {
@@ -153,6 +158,7 @@ func (m *BrokerRegistrationChangeRecord) encodeTags(e *codec.Encoder, b []byte, 
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if m.Fenced != 0 {
 		b, start = e.BeginTag(b, 0)
@@ -174,25 +180,31 @@ func (m *BrokerRegistrationChangeRecord) encodeTags(e *codec.Encoder, b []byte, 
 		b = codec.AppendUUIDs(b, codec.Compact|codec.Nullable, m.CordonedLogDirs)
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 4 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 4)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *BrokerRegistrationChangeRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.BrokerId, i = d.Int32(b, i, "BrokerId")
 	m.BrokerEpoch, i = d.Int64(b, i, "BrokerEpoch")
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.Fenced = 0
 		m.InControlledShutdown = 0
 		m.LogDirs = nil
 		m.CordonedLogDirs = nil
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *BrokerRegistrationChangeRecord) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
 	var found [4]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -229,6 +241,7 @@ func (m *BrokerRegistrationChangeRecord) decodeTags(d *codec.Decoder, b []byte, 
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.Fenced = 0
 	}

@@ -19,7 +19,7 @@ type ClearElrRecord struct {
 	// every topic of the cluster.
 	TopicName string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewClearElrRecord returns a ClearElrRecord with all fields set to their
@@ -61,7 +61,7 @@ func (m *ClearElrRecord) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ClearElrRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&clearElrRecordInfo, version, m == nil)
@@ -73,11 +73,14 @@ func (m *ClearElrRecord) DecodeWith(src []byte, version int16, flags kwire.Decod
 	return d.End(src, i, &clearElrRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ClearElrRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ClearElrRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
 	return d.UnknownTags(b, i, &m.UnknownTags)

@@ -15,7 +15,7 @@ import (
 // Sets or removes one quota of a client quota entity (KIP-546).
 //
 //	field   versions  wire type
-//	Entity  0+        []EntityData
+//	Entity  0+        []ClientQuotaRecordEntityData
 //	Key     0+        string
 //	Value   0+        float64
 //	Remove  0+        bool
@@ -34,7 +34,7 @@ type ClientQuotaRecord struct {
 	// True to drop the quota of this Key, false to set it to Value.
 	Remove bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ClientQuotaRecordEntityData is an element of ClientQuotaRecord.Entity.
@@ -55,7 +55,7 @@ type ClientQuotaRecordEntityData struct {
 	// Can be null, default "".
 	EntityName kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewClientQuotaRecord returns a ClientQuotaRecord with all fields set to
@@ -97,7 +97,7 @@ func (m *ClientQuotaRecord) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ClientQuotaRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&clientQuotaRecordInfo, version, m == nil)
@@ -124,6 +124,7 @@ func (m *ClientQuotaRecordEntityData) SetDefaults() {
 	}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ClientQuotaRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Entity))
 	for j, list := 0, m.Entity; j < len(list); j++ {
@@ -135,16 +136,21 @@ func (m *ClientQuotaRecord) encode(e *codec.Encoder, b []byte, version int16) []
 			return e.InElement(b, "Entity", j)
 		}
 	}
+
 	b = append(e.CompactStringLen(b, len(m.Key), "Key"), m.Key...)
+
 	b = codec.Extend(b, 9)
 	p := b[len(b)-9:]
 	binary.BigEndian.PutUint64(p, math.Float64bits(m.Value))
 	p[8] = codec.BoolByte(m.Remove)
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ClientQuotaRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Entity")
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Entity") // 3 is a lower bound on an element's size
 	if n > cap(m.Entity) || m.Entity == nil {
 		m.Entity = make([]ClientQuotaRecordEntityData, n)
 	}
@@ -154,11 +160,12 @@ func (m *ClientQuotaRecord) decode(d *codec.Decoder, b []byte, i int, version in
 		i = d.CompactString(b, i, &elem.EntityType, "EntityType")
 		i = d.CompactNullString(b, i, &elem.EntityName, "EntityName")
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Entity", j)
 		}
 	}
+
 	i = d.CompactString(b, i, &m.Key, "Key")
 	m.Value, i = d.Float64(b, i, "Value")
 	m.Remove, i = d.Bool(b, i, "Remove")

@@ -36,7 +36,7 @@ type ConfigRecord struct {
 	// Can be null, default "".
 	Value kwire.NullString
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewConfigRecord returns a ConfigRecord with all fields set to their
@@ -82,7 +82,7 @@ func (m *ConfigRecord) EncodedSize(version int16) (int, error) { return codec.En
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ConfigRecord) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConfigRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&configRecordInfo, version, m == nil)
@@ -94,6 +94,7 @@ func (m *ConfigRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeF
 	return d.End(src, i, &configRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ConfigRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, byte(m.ResourceType))
 	b = append(e.CompactStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
@@ -102,6 +103,8 @@ func (m *ConfigRecord) encode(e *codec.Encoder, b []byte, version int16) []byte 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ConfigRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ResourceType, i = d.Int8(b, i, "ResourceType")
 	i = d.CompactString(b, i, &m.ResourceName, "ResourceName")

@@ -49,7 +49,7 @@ type DelegationTokenRecord struct {
 	// not stored, since it follows from the ID and the cluster's secret key.
 	TokenId string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewDelegationTokenRecord returns a DelegationTokenRecord with all fields set
@@ -91,7 +91,7 @@ func (m *DelegationTokenRecord) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DelegationTokenRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&delegationTokenRecordInfo, version, m == nil)
@@ -103,19 +103,24 @@ func (m *DelegationTokenRecord) DecodeWith(src []byte, version int16, flags kwir
 	return d.End(src, i, &delegationTokenRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *DelegationTokenRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Owner), "Owner"), m.Owner...)
 	b = append(e.CompactStringLen(b, len(m.Requester), "Requester"), m.Requester...)
 	b = e.Strings(b, codec.Compact, m.Renewers, "Renewers")
+
 	b = codec.Extend(b, 24)
 	p := b[len(b)-24:]
 	binary.BigEndian.PutUint64(p, uint64(m.IssueTimestamp))
 	binary.BigEndian.PutUint64(p[8:], uint64(m.MaxTimestamp))
 	binary.BigEndian.PutUint64(p[16:], uint64(m.ExpirationTimestamp))
+
 	b = append(e.CompactStringLen(b, len(m.TokenId), "TokenId"), m.TokenId...)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *DelegationTokenRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactString(b, i, &m.Owner, "Owner")
 	i = d.CompactString(b, i, &m.Requester, "Requester")

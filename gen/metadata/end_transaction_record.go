@@ -13,7 +13,7 @@ import (
 // Ends a transaction in the metadata log and applies all its records, starting
 // with the BeginTransactionRecord (KIP-868).
 type EndTransactionRecord struct {
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewEndTransactionRecord returns an EndTransactionRecord with all fields set
@@ -55,7 +55,7 @@ func (m *EndTransactionRecord) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *EndTransactionRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&endTransactionRecordInfo, version, m == nil)
@@ -66,10 +66,13 @@ func (m *EndTransactionRecord) DecodeWith(src []byte, version int16, flags kwire
 	return d.End(src, i, &endTransactionRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *EndTransactionRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *EndTransactionRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -4,215 +4,297 @@ package metadata
 
 // The linker omits the methods below if a program does not use them.
 //
-// Find methods use linear search. For many lookups in a long array, use a map.
+// Each field has its name and type as in the schema, its versions, and options:
+//
+//	null=7+      the versions in which it is nullable
+//	tag0=12+     its tag, and the versions in which it is tagged
+//	flexible=2+  its flexible versions, if they differ from those of the message
+//	entity=x     its entity type
+//	key          it is a map key
+//	ignorable    it is omitted without an error in versions that lack it
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AbortTransactionRecord) SchemaFacts() string {
-	return `
-AbortTransactionRecord: Reason string 0+ null=0+ tag0=0+`
+	return "" +
+		"\nAbortTransactionRecord:" +
+		" Reason string 0+ null=0+ tag0=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*AccessControlEntryRecord) SchemaFacts() string {
-	return `
-AccessControlEntryRecord: Id uuid 0+; ResourceType int8 0+; ResourceName string 0+; PatternType int8 0+; Principal string 0+; Host string 0+; Operation int8 0+; PermissionType int8 0+`
+	return "" +
+		"\nAccessControlEntryRecord:" +
+		" Id uuid 0+" +
+		"; ResourceType int8 0+" +
+		"; ResourceName string 0+" +
+		"; PatternType int8 0+" +
+		"; Principal string 0+" +
+		"; Host string 0+" +
+		"; Operation int8 0+" +
+		"; PermissionType int8 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*BeginTransactionRecord) SchemaFacts() string {
-	return `
-BeginTransactionRecord: Name string 0+ null=0+ tag0=0+`
+	return "" +
+		"\nBeginTransactionRecord:" +
+		" Name string 0+ null=0+ tag0=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*BrokerRegistrationChangeRecord) SchemaFacts() string {
-	return `
-BrokerRegistrationChangeRecord: BrokerId int32 0+ entity=brokerId; BrokerEpoch int64 0+; Fenced int8 0+ tag0=0+; InControlledShutdown int8 1+ tag1=1+; LogDirs []uuid 2+ tag2=2+; CordonedLogDirs []uuid 3+ null=3+ tag3=3+`
+	return "" +
+		"\nBrokerRegistrationChangeRecord:" +
+		" BrokerId int32 0+ entity=brokerId" +
+		"; BrokerEpoch int64 0+" +
+		"; Fenced int8 0+ tag0=0+" +
+		"; InControlledShutdown int8 1+ tag1=1+" +
+		"; LogDirs []uuid 2+ tag2=2+" +
+		"; CordonedLogDirs []uuid 3+ null=3+ tag3=3+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ClearElrRecord) SchemaFacts() string {
-	return `
-ClearElrRecord: TopicName string 0+ entity=topicName`
+	return "" +
+		"\nClearElrRecord:" +
+		" TopicName string 0+ entity=topicName"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ClientQuotaRecord) SchemaFacts() string {
-	return `
-ClientQuotaRecord: Entity []EntityData 0+; Key string 0+; Value float64 0+; Remove bool 0+
-EntityData: EntityType string 0+; EntityName string 0+ null=0+`
+	return "" +
+		"\nClientQuotaRecord:" +
+		" Entity []EntityData 0+" +
+		"; Key string 0+" +
+		"; Value float64 0+" +
+		"; Remove bool 0+" +
+
+		"\nEntityData:" +
+		" EntityType string 0+" +
+		"; EntityName string 0+ null=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ConfigRecord) SchemaFacts() string {
-	return `
-ConfigRecord: ResourceType int8 0+; ResourceName string 0+; Name string 0+; Value string 0+ null=0+`
+	return "" +
+		"\nConfigRecord:" +
+		" ResourceType int8 0+" +
+		"; ResourceName string 0+" +
+		"; Name string 0+" +
+		"; Value string 0+ null=0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*DelegationTokenRecord) SchemaFacts() string {
-	return `
-DelegationTokenRecord: Owner string 0+; Requester string 0+; Renewers []string 0+; IssueTimestamp int64 0+; MaxTimestamp int64 0+; ExpirationTimestamp int64 0+; TokenId string 0+`
+	return "" +
+		"\nDelegationTokenRecord:" +
+		" Owner string 0+" +
+		"; Requester string 0+" +
+		"; Renewers []string 0+" +
+		"; IssueTimestamp int64 0+" +
+		"; MaxTimestamp int64 0+" +
+		"; ExpirationTimestamp int64 0+" +
+		"; TokenId string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*EndTransactionRecord) SchemaFacts() string {
-	return `
-EndTransactionRecord:`
+	return "" +
+		"\nEndTransactionRecord:"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*FeatureLevelRecord) SchemaFacts() string {
-	return `
-FeatureLevelRecord: Name string 0+; FeatureLevel int16 0+`
+	return "" +
+		"\nFeatureLevelRecord:" +
+		" Name string 0+" +
+		"; FeatureLevel int16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*FenceBrokerRecord) SchemaFacts() string {
-	return `
-FenceBrokerRecord: Id int32 0+ entity=brokerId; Epoch int64 0+`
+	return "" +
+		"\nFenceBrokerRecord:" +
+		" Id int32 0+ entity=brokerId" +
+		"; Epoch int64 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*NoOpRecord) SchemaFacts() string {
-	return `
-NoOpRecord:`
+	return "" +
+		"\nNoOpRecord:"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*PartitionChangeRecord) SchemaFacts() string {
-	return `
-PartitionChangeRecord: PartitionId int32 0+; TopicId uuid 0+; Isr []int32 0+ null=0+ tag0=0+ entity=brokerId; Leader int32 0+ tag1=0+ entity=brokerId; Replicas []int32 0+ null=0+ tag2=0+ entity=brokerId; RemovingReplicas []int32 0+ null=0+ tag3=0+ entity=brokerId; AddingReplicas []int32 0+ null=0+ tag4=0+ entity=brokerId; LeaderRecoveryState int8 0+ tag5=0+; Directories []uuid 1+ null=1+ tag8=1+; EligibleLeaderReplicas []int32 2+ null=2+ tag6=2+ entity=brokerId; LastKnownElr []int32 2+ null=2+ tag7=2+ entity=brokerId`
+	return "" +
+		"\nPartitionChangeRecord:" +
+		" PartitionId int32 0+" +
+		"; TopicId uuid 0+" +
+		"; Isr []int32 0+ null=0+ tag0=0+ entity=brokerId" +
+		"; Leader int32 0+ tag1=0+ entity=brokerId" +
+		"; Replicas []int32 0+ null=0+ tag2=0+ entity=brokerId" +
+		"; RemovingReplicas []int32 0+ null=0+ tag3=0+ entity=brokerId" +
+		"; AddingReplicas []int32 0+ null=0+ tag4=0+ entity=brokerId" +
+		"; LeaderRecoveryState int8 0+ tag5=0+" +
+		"; Directories []uuid 1+ null=1+ tag8=1+" +
+		"; EligibleLeaderReplicas []int32 2+ null=2+ tag6=2+ entity=brokerId" +
+		"; LastKnownElr []int32 2+ null=2+ tag7=2+ entity=brokerId"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*PartitionRecord) SchemaFacts() string {
-	return `
-PartitionRecord: PartitionId int32 0+; TopicId uuid 0+; Replicas []int32 0+ entity=brokerId; Isr []int32 0+; RemovingReplicas []int32 0+ entity=brokerId; AddingReplicas []int32 0+ entity=brokerId; Leader int32 0+ entity=brokerId; LeaderRecoveryState int8 0+ tag0=0+; LeaderEpoch int32 0+; PartitionEpoch int32 0+; Directories []uuid 1+; EligibleLeaderReplicas []int32 2+ null=2+ tag1=2+ entity=brokerId; LastKnownElr []int32 2+ null=2+ tag2=2+ entity=brokerId`
+	return "" +
+		"\nPartitionRecord:" +
+		" PartitionId int32 0+" +
+		"; TopicId uuid 0+" +
+		"; Replicas []int32 0+ entity=brokerId" +
+		"; Isr []int32 0+" +
+		"; RemovingReplicas []int32 0+ entity=brokerId" +
+		"; AddingReplicas []int32 0+ entity=brokerId" +
+		"; Leader int32 0+ entity=brokerId" +
+		"; LeaderRecoveryState int8 0+ tag0=0+" +
+		"; LeaderEpoch int32 0+" +
+		"; PartitionEpoch int32 0+" +
+		"; Directories []uuid 1+" +
+		"; EligibleLeaderReplicas []int32 2+ null=2+ tag1=2+ entity=brokerId" +
+		"; LastKnownElr []int32 2+ null=2+ tag2=2+ entity=brokerId"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ProducerIdsRecord) SchemaFacts() string {
-	return `
-ProducerIdsRecord: BrokerId int32 0+ entity=brokerId; BrokerEpoch int64 0+; NextProducerId int64 0+`
+	return "" +
+		"\nProducerIdsRecord:" +
+		" BrokerId int32 0+ entity=brokerId" +
+		"; BrokerEpoch int64 0+" +
+		"; NextProducerId int64 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*RegisterBrokerRecord) SchemaFacts() string {
-	return `
-RegisterBrokerRecord: BrokerId int32 0+ entity=brokerId; IsMigratingZkBroker bool 2+; IncarnationId uuid 0+; BrokerEpoch int64 0+; EndPoints []BrokerEndpoint 0+; Features []BrokerFeature 0+; Rack string 0+ null=0+; Fenced bool 0+; InControlledShutdown bool 1+; LogDirs []uuid 3+ tag0=3+; CordonedLogDirs []uuid 4+ null=4+ tag1=4+
-BrokerEndpoint: Name string 0+ key; Host string 0+; Port uint16 0+; SecurityProtocol int16 0+
-BrokerFeature: Name string 0+ key; MinSupportedVersion int16 0+; MaxSupportedVersion int16 0+`
-}
+	return "" +
+		"\nRegisterBrokerRecord:" +
+		" BrokerId int32 0+ entity=brokerId" +
+		"; IsMigratingZkBroker bool 2+" +
+		"; IncarnationId uuid 0+" +
+		"; BrokerEpoch int64 0+" +
+		"; EndPoints []BrokerEndpoint 0+" +
+		"; Features []BrokerFeature 0+" +
+		"; Rack string 0+ null=0+" +
+		"; Fenced bool 0+" +
+		"; InControlledShutdown bool 1+" +
+		"; LogDirs []uuid 3+ tag0=3+" +
+		"; CordonedLogDirs []uuid 4+ null=4+ tag1=4+" +
 
-// FindEndPoint returns the first element of EndPoints with the given key, or
-// nil if there is none.
-func (m *RegisterBrokerRecord) FindEndPoint(name string) *RegisterBrokerRecordBrokerEndpoint {
-	for i := range m.EndPoints {
-		if e := &m.EndPoints[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
-}
+		"\nBrokerEndpoint:" +
+		" Name string 0+ key" +
+		"; Host string 0+" +
+		"; Port uint16 0+" +
+		"; SecurityProtocol int16 0+" +
 
-// FindFeature returns the first element of Features with the given key, or nil
-// if there is none.
-func (m *RegisterBrokerRecord) FindFeature(name string) *RegisterBrokerRecordBrokerFeature {
-	for i := range m.Features {
-		if e := &m.Features[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
+		"\nBrokerFeature:" +
+		" Name string 0+ key" +
+		"; MinSupportedVersion int16 0+" +
+		"; MaxSupportedVersion int16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*RegisterControllerRecord) SchemaFacts() string {
-	return `
-RegisterControllerRecord: ControllerId int32 0+; IncarnationId uuid 0+; ZkMigrationReady bool 0+; EndPoints []ControllerEndpoint 0+; Features []ControllerFeature 0+
-ControllerEndpoint: Name string 0+ key; Host string 0+; Port uint16 0+; SecurityProtocol int16 0+
-ControllerFeature: Name string 0+ key; MinSupportedVersion int16 0+; MaxSupportedVersion int16 0+`
-}
+	return "" +
+		"\nRegisterControllerRecord:" +
+		" ControllerId int32 0+" +
+		"; IncarnationId uuid 0+" +
+		"; ZkMigrationReady bool 0+" +
+		"; EndPoints []ControllerEndpoint 0+" +
+		"; Features []ControllerFeature 0+" +
 
-// FindEndPoint returns the first element of EndPoints with the given key, or
-// nil if there is none.
-func (m *RegisterControllerRecord) FindEndPoint(name string) *RegisterControllerRecordControllerEndpoint {
-	for i := range m.EndPoints {
-		if e := &m.EndPoints[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
-}
+		"\nControllerEndpoint:" +
+		" Name string 0+ key" +
+		"; Host string 0+" +
+		"; Port uint16 0+" +
+		"; SecurityProtocol int16 0+" +
 
-// FindFeature returns the first element of Features with the given key, or nil
-// if there is none.
-func (m *RegisterControllerRecord) FindFeature(name string) *RegisterControllerRecordControllerFeature {
-	for i := range m.Features {
-		if e := &m.Features[i]; e.Name == name {
-			return e
-		}
-	}
-	return nil
+		"\nControllerFeature:" +
+		" Name string 0+ key" +
+		"; MinSupportedVersion int16 0+" +
+		"; MaxSupportedVersion int16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*RemoveAccessControlEntryRecord) SchemaFacts() string {
-	return `
-RemoveAccessControlEntryRecord: Id uuid 0+`
+	return "" +
+		"\nRemoveAccessControlEntryRecord:" +
+		" Id uuid 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*RemoveDelegationTokenRecord) SchemaFacts() string {
-	return `
-RemoveDelegationTokenRecord: TokenId string 0+`
+	return "" +
+		"\nRemoveDelegationTokenRecord:" +
+		" TokenId string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*RemoveTopicRecord) SchemaFacts() string {
-	return `
-RemoveTopicRecord: TopicId uuid 0+`
+	return "" +
+		"\nRemoveTopicRecord:" +
+		" TopicId uuid 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*RemoveUserScramCredentialRecord) SchemaFacts() string {
-	return `
-RemoveUserScramCredentialRecord: Name string 0+; Mechanism int8 0+`
+	return "" +
+		"\nRemoveUserScramCredentialRecord:" +
+		" Name string 0+" +
+		"; Mechanism int8 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*TopicRecord) SchemaFacts() string {
-	return `
-TopicRecord: Name string 0+ entity=topicName; TopicId uuid 0+`
+	return "" +
+		"\nTopicRecord:" +
+		" Name string 0+ entity=topicName" +
+		"; TopicId uuid 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*UnfenceBrokerRecord) SchemaFacts() string {
-	return `
-UnfenceBrokerRecord: Id int32 0+ entity=brokerId; Epoch int64 0+`
+	return "" +
+		"\nUnfenceBrokerRecord:" +
+		" Id int32 0+ entity=brokerId" +
+		"; Epoch int64 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*UnregisterBrokerRecord) SchemaFacts() string {
-	return `
-UnregisterBrokerRecord: BrokerId int32 0+ entity=brokerId; BrokerEpoch int64 0+`
+	return "" +
+		"\nUnregisterBrokerRecord:" +
+		" BrokerId int32 0+ entity=brokerId" +
+		"; BrokerEpoch int64 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*UnregisterControllerRecord) SchemaFacts() string {
-	return `
-UnregisterControllerRecord: ControllerId int32 0+`
+	return "" +
+		"\nUnregisterControllerRecord:" +
+		" ControllerId int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*UserScramCredentialRecord) SchemaFacts() string {
-	return `
-UserScramCredentialRecord: Name string 0+; Mechanism int8 0+; Salt bytes 0+; StoredKey bytes 0+; ServerKey bytes 0+; Iterations int32 0+`
+	return "" +
+		"\nUserScramCredentialRecord:" +
+		" Name string 0+" +
+		"; Mechanism int8 0+" +
+		"; Salt bytes 0+" +
+		"; StoredKey bytes 0+" +
+		"; ServerKey bytes 0+" +
+		"; Iterations int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ZkMigrationStateRecord) SchemaFacts() string {
-	return `
-ZkMigrationStateRecord: ZkMigrationState int8 0+`
+	return "" +
+		"\nZkMigrationStateRecord:" +
+		" ZkMigrationState int8 0+"
 }

@@ -27,7 +27,7 @@ type FeatureLevelRecord struct {
 	// Level that the cluster uses from now on; 0 switches the feature off.
 	FeatureLevel int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewFeatureLevelRecord returns a FeatureLevelRecord with all fields set to
@@ -69,7 +69,7 @@ func (m *FeatureLevelRecord) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *FeatureLevelRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&featureLevelRecordInfo, version, m == nil)
@@ -81,12 +81,15 @@ func (m *FeatureLevelRecord) DecodeWith(src []byte, version int16, flags kwire.D
 	return d.End(src, i, &featureLevelRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *FeatureLevelRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = binary.BigEndian.AppendUint16(b, uint16(m.FeatureLevel))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *FeatureLevelRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 	m.FeatureLevel, i = d.Int16(b, i, "FeatureLevel")

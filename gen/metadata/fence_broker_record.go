@@ -26,7 +26,7 @@ type FenceBrokerRecord struct {
 	// Epoch of the broker's registration, which must be the current one.
 	Epoch int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewFenceBrokerRecord returns a FenceBrokerRecord with all fields set to
@@ -68,7 +68,7 @@ func (m *FenceBrokerRecord) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *FenceBrokerRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&fenceBrokerRecordInfo, version, m == nil)
@@ -79,14 +79,18 @@ func (m *FenceBrokerRecord) DecodeWith(src []byte, version int16, flags kwire.De
 	return d.End(src, i, &fenceBrokerRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *FenceBrokerRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
 	p := b[len(b)-12:]
 	binary.BigEndian.PutUint32(p, uint32(m.Id))
 	binary.BigEndian.PutUint64(p[4:], uint64(m.Epoch))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *FenceBrokerRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Id, i = d.Int32(b, i, "Id")
 	m.Epoch, i = d.Int64(b, i, "Epoch")

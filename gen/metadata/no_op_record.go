@@ -12,7 +12,7 @@ import (
 // Changes nothing; the controller writes it at intervals so that the log keeps
 // growing and followers know how far they lag behind (KIP-835).
 type NoOpRecord struct {
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewNoOpRecord returns a NoOpRecord with all fields set to their defaults.
@@ -49,7 +49,7 @@ func (m *NoOpRecord) EncodedSize(version int16) (int, error) { return codec.Enco
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *NoOpRecord) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *NoOpRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&noOpRecordInfo, version, m == nil)
@@ -60,10 +60,13 @@ func (m *NoOpRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFla
 	return d.End(src, i, &noOpRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *NoOpRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *NoOpRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -98,7 +98,7 @@ type PartitionChangeRecord struct {
 	// Versions 2+, can be null, default null.
 	LastKnownElr []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewPartitionChangeRecord returns a PartitionChangeRecord with all fields set
@@ -150,7 +150,7 @@ func (m *PartitionChangeRecord) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *PartitionChangeRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&partitionChangeRecordInfo, version, m == nil)
@@ -161,11 +161,13 @@ func (m *PartitionChangeRecord) DecodeWith(src []byte, version int16, flags kwir
 	return d.End(src, i, &partitionChangeRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *PartitionChangeRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 20)
 	p := b[len(b)-20:]
 	binary.BigEndian.PutUint32(p, uint32(m.PartitionId))
 	copy(p[4:], m.TopicId[:])
+
 	if version == 0 {
 		if m.Directories != nil {
 			return e.NotInVersion("Directories")
@@ -179,12 +181,15 @@ func (m *PartitionChangeRecord) encode(e *codec.Encoder, b []byte, version int16
 			return e.NotInVersion("LastKnownElr")
 		}
 	}
+
 	if m.Isr != nil || m.Leader != -2 || m.Replicas != nil || m.RemovingReplicas != nil || m.AddingReplicas != nil || m.LeaderRecoveryState != -1 || m.Directories != nil || m.EligibleLeaderReplicas != nil || m.LastKnownElr != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *PartitionChangeRecord) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if m.Isr != nil {
@@ -215,6 +220,7 @@ func (m *PartitionChangeRecord) encodeTags(e *codec.Encoder, b []byte, version i
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if m.Isr != nil {
 		b, start = e.BeginTag(b, 0)
@@ -261,12 +267,16 @@ func (m *PartitionChangeRecord) encodeTags(e *codec.Encoder, b []byte, version i
 		b = codec.AppendUUIDs(b, codec.Compact|codec.Nullable, m.Directories)
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 9 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 9)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *PartitionChangeRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.PartitionId, i = d.Int32(b, i, "PartitionId")
 	m.TopicId, i = d.UUID(b, i, "TopicId")
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.Isr = nil
 		m.Leader = -2
@@ -277,14 +287,16 @@ func (m *PartitionChangeRecord) decode(d *codec.Decoder, b []byte, i int, versio
 		m.EligibleLeaderReplicas = nil
 		m.LastKnownElr = nil
 		m.Directories = nil
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *PartitionChangeRecord) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
 	var found [9]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -341,6 +353,7 @@ func (m *PartitionChangeRecord) decodeTags(d *codec.Decoder, b []byte, i int, ve
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.Isr = nil
 	}

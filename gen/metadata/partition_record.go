@@ -98,7 +98,7 @@ type PartitionRecord struct {
 	// Versions 2+, can be null, default null.
 	LastKnownElr []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewPartitionRecord returns a PartitionRecord with all fields set to their
@@ -151,7 +151,7 @@ func (m *PartitionRecord) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *PartitionRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&partitionRecordInfo, version, m == nil)
@@ -162,20 +162,24 @@ func (m *PartitionRecord) DecodeWith(src []byte, version int16, flags kwire.Deco
 	return d.End(src, i, &partitionRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *PartitionRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 20)
 	p := b[len(b)-20:]
 	binary.BigEndian.PutUint32(p, uint32(m.PartitionId))
 	copy(p[4:], m.TopicId[:])
+
 	b = codec.AppendInts(b, codec.Compact, m.Replicas)
 	b = codec.AppendInts(b, codec.Compact, m.Isr)
 	b = codec.AppendInts(b, codec.Compact, m.RemovingReplicas)
 	b = codec.AppendInts(b, codec.Compact, m.AddingReplicas)
+
 	b = codec.Extend(b, 12)
 	p = b[len(b)-12:]
 	binary.BigEndian.PutUint32(p, uint32(m.Leader))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderEpoch))
 	binary.BigEndian.PutUint32(p[8:], uint32(m.PartitionEpoch))
+
 	if version >= 1 {
 		b = codec.AppendUUIDs(b, codec.Compact, m.Directories)
 	} else if len(m.Directories) != 0 {
@@ -189,12 +193,15 @@ func (m *PartitionRecord) encode(e *codec.Encoder, b []byte, version int16) []by
 			return e.NotInVersion("LastKnownElr")
 		}
 	}
+
 	if m.LeaderRecoveryState != 0 || m.EligibleLeaderReplicas != nil || m.LastKnownElr != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *PartitionRecord) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if m.LeaderRecoveryState != 0 {
@@ -207,6 +214,7 @@ func (m *PartitionRecord) encodeTags(e *codec.Encoder, b []byte, version int16) 
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if m.LeaderRecoveryState != 0 {
 		b, start = e.BeginTag(b, 0)
@@ -223,9 +231,12 @@ func (m *PartitionRecord) encodeTags(e *codec.Encoder, b []byte, version int16) 
 		b = codec.AppendInts(b, codec.Compact|codec.Nullable, m.LastKnownElr)
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 3 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 3)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *PartitionRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.PartitionId, i = d.Int32(b, i, "PartitionId")
 	m.TopicId, i = d.UUID(b, i, "TopicId")
@@ -241,18 +252,21 @@ func (m *PartitionRecord) decode(d *codec.Decoder, b []byte, i int, version int1
 	} else {
 		m.Directories = nil
 	}
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.LeaderRecoveryState = 0
 		m.EligibleLeaderReplicas = nil
 		m.LastKnownElr = nil
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *PartitionRecord) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
 	var found [3]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -281,6 +295,7 @@ func (m *PartitionRecord) decodeTags(d *codec.Decoder, b []byte, i int, version 
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.LeaderRecoveryState = 0
 	}

@@ -33,7 +33,7 @@ type ProducerIdsRecord struct {
 	// block begins.
 	NextProducerId int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewProducerIdsRecord returns a ProducerIdsRecord with all fields set to
@@ -83,7 +83,7 @@ func (m *ProducerIdsRecord) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ProducerIdsRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&producerIdsRecordInfo, version, m == nil)
@@ -94,15 +94,19 @@ func (m *ProducerIdsRecord) DecodeWith(src []byte, version int16, flags kwire.De
 	return d.End(src, i, &producerIdsRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ProducerIdsRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 20)
 	p := b[len(b)-20:]
 	binary.BigEndian.PutUint32(p, uint32(m.BrokerId))
 	binary.BigEndian.PutUint64(p[4:], uint64(m.BrokerEpoch))
 	binary.BigEndian.PutUint64(p[12:], uint64(m.NextProducerId))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ProducerIdsRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.BrokerId, i = d.Int32(b, i, "BrokerId")
 	m.BrokerEpoch, i = d.Int64(b, i, "BrokerEpoch")

@@ -31,8 +31,8 @@ import (
 //	IsMigratingZkBroker   2+        bool
 //	IncarnationId         0+        uuid
 //	BrokerEpoch           0+        int64
-//	EndPoints             0+        []BrokerEndpoint
-//	Features              0+        []BrokerFeature
+//	EndPoints             0+        []RegisterBrokerRecordBrokerEndpoint
+//	Features              0+        []RegisterBrokerRecordBrokerFeature
 //	Rack                  0+        string, nullable
 //	Fenced                0+        bool
 //	InControlledShutdown  1+        bool
@@ -92,7 +92,7 @@ type RegisterBrokerRecord struct {
 	// Versions 4+, can be null, default null.
 	CordonedLogDirs []kwire.UUID
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // RegisterBrokerRecordBrokerEndpoint is an element of
@@ -119,7 +119,7 @@ type RegisterBrokerRecordBrokerEndpoint struct {
 	// SASL_SSL.
 	SecurityProtocol int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // RegisterBrokerRecordBrokerFeature is an element of
@@ -141,7 +141,7 @@ type RegisterBrokerRecordBrokerFeature struct {
 	// Highest level of the feature that the node supports.
 	MaxSupportedVersion int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewRegisterBrokerRecord returns a RegisterBrokerRecord with all fields set
@@ -172,6 +172,28 @@ func (m *RegisterBrokerRecord) SetDefaults() {
 	}
 }
 
+// FindEndPoint returns the first element of EndPoints with the given key, or
+// nil if there is none. It uses linear search.
+func (m *RegisterBrokerRecord) FindEndPoint(name string) *RegisterBrokerRecordBrokerEndpoint {
+	for i := range m.EndPoints {
+		if e := &m.EndPoints[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
+// FindFeature returns the first element of Features with the given key, or nil
+// if there is none. It uses linear search.
+func (m *RegisterBrokerRecord) FindFeature(name string) *RegisterBrokerRecordBrokerFeature {
+	for i := range m.Features {
+		if e := &m.Features[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *RegisterBrokerRecord) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 4 {
@@ -192,7 +214,7 @@ func (m *RegisterBrokerRecord) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RegisterBrokerRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&registerBrokerRecordInfo, version, m == nil)
@@ -222,6 +244,7 @@ func NewRegisterBrokerRecordBrokerFeature() *RegisterBrokerRecordBrokerFeature {
 // SetDefaults sets all fields to their defaults.
 func (m *RegisterBrokerRecordBrokerFeature) SetDefaults() { *m = RegisterBrokerRecordBrokerFeature{} }
 
+// encode appends m to b, and records the first error in e.
 func (m *RegisterBrokerRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.BrokerId))
 	if version >= 2 {
@@ -229,10 +252,12 @@ func (m *RegisterBrokerRecord) encode(e *codec.Encoder, b []byte, version int16)
 	} else if m.IsMigratingZkBroker {
 		return e.NotInVersion("IsMigratingZkBroker")
 	}
+
 	b = codec.Extend(b, 24)
 	p := b[len(b)-24:]
 	copy(p, m.IncarnationId[:])
 	binary.BigEndian.PutUint64(p[16:], uint64(m.BrokerEpoch))
+
 	b = codec.AppendCompactLen(b, len(m.EndPoints))
 	if e.Failed() {
 		return b
@@ -241,28 +266,34 @@ func (m *RegisterBrokerRecord) encode(e *codec.Encoder, b []byte, version int16)
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
+
 		b = codec.Extend(b, 4)
 		p := b[len(b)-4:]
 		binary.BigEndian.PutUint16(p, elem.Port)
 		binary.BigEndian.PutUint16(p[2:], uint16(elem.SecurityProtocol))
+
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "EndPoints", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Features))
 	for j, list := 0, m.Features; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
+
 		b = codec.Extend(b, 4)
 		p := b[len(b)-4:]
 		binary.BigEndian.PutUint16(p, uint16(elem.MinSupportedVersion))
 		binary.BigEndian.PutUint16(p[2:], uint16(elem.MaxSupportedVersion))
+
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Features", j)
 		}
 	}
+
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Rack), "Rack"), m.Rack)
 	b = append(b, codec.BoolByte(m.Fenced))
 	if version >= 1 {
@@ -280,12 +311,15 @@ func (m *RegisterBrokerRecord) encode(e *codec.Encoder, b []byte, version int16)
 			return e.NotInVersion("CordonedLogDirs")
 		}
 	}
+
 	if len(m.LogDirs) != 0 || m.CordonedLogDirs != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *RegisterBrokerRecord) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if version >= 3 && len(m.LogDirs) != 0 {
@@ -295,6 +329,7 @@ func (m *RegisterBrokerRecord) encodeTags(e *codec.Encoder, b []byte, version in
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if version >= 3 && len(m.LogDirs) != 0 {
 		b, start = e.BeginTag(b, 0)
@@ -306,9 +341,12 @@ func (m *RegisterBrokerRecord) encodeTags(e *codec.Encoder, b []byte, version in
 		b = codec.AppendUUIDs(b, codec.Compact|codec.Nullable, m.CordonedLogDirs)
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 2 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 2)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *RegisterBrokerRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.BrokerId, i = d.Int32(b, i, "BrokerId")
 	if version >= 2 {
@@ -318,7 +356,8 @@ func (m *RegisterBrokerRecord) decode(d *codec.Decoder, b []byte, i int, version
 	}
 	m.IncarnationId, i = d.UUID(b, i, "IncarnationId")
 	m.BrokerEpoch, i = d.Int64(b, i, "BrokerEpoch")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "EndPoints")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "EndPoints") // 7 is a lower bound on an element's size
 	if n > cap(m.EndPoints) || m.EndPoints == nil {
 		m.EndPoints = make([]RegisterBrokerRecordBrokerEndpoint, n)
 	}
@@ -327,6 +366,7 @@ func (m *RegisterBrokerRecord) decode(d *codec.Decoder, b []byte, i int, version
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		i = d.CompactString(b, i, &elem.Host, "Host")
+
 		if i < 0 || len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "Port:2 SecurityProtocol:2"), "EndPoints", j)
 		}
@@ -334,13 +374,15 @@ func (m *RegisterBrokerRecord) decode(d *codec.Decoder, b []byte, i int, version
 		elem.Port = binary.BigEndian.Uint16(p)
 		elem.SecurityProtocol = int16(binary.BigEndian.Uint16(p[2:]))
 		i += 4
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "EndPoints", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Features")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Features") // 6 is a lower bound on an element's size
 	if n > cap(m.Features) || m.Features == nil {
 		m.Features = make([]RegisterBrokerRecordBrokerFeature, n)
 	}
@@ -348,6 +390,7 @@ func (m *RegisterBrokerRecord) decode(d *codec.Decoder, b []byte, i int, version
 	for j, list := 0, m.Features; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
+
 		if i < 0 || len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "MinSupportedVersion:2 MaxSupportedVersion:2"), "Features", j)
 		}
@@ -355,12 +398,14 @@ func (m *RegisterBrokerRecord) decode(d *codec.Decoder, b []byte, i int, version
 		elem.MinSupportedVersion = int16(binary.BigEndian.Uint16(p))
 		elem.MaxSupportedVersion = int16(binary.BigEndian.Uint16(p[2:]))
 		i += 4
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Features", j)
 		}
 	}
+
 	i = d.CompactNullString(b, i, &m.Rack, "Rack")
 	m.Fenced, i = d.Bool(b, i, "Fenced")
 	if version >= 1 {
@@ -368,17 +413,20 @@ func (m *RegisterBrokerRecord) decode(d *codec.Decoder, b []byte, i int, version
 	} else {
 		m.InControlledShutdown = false
 	}
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.LogDirs = nil
 		m.CordonedLogDirs = nil
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *RegisterBrokerRecord) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
 	var found [2]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -403,6 +451,7 @@ func (m *RegisterBrokerRecord) decodeTags(d *codec.Decoder, b []byte, i int, ver
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.LogDirs = nil
 	}

@@ -19,8 +19,8 @@ import (
 //	ControllerId      0+        int32
 //	IncarnationId     0+        uuid
 //	ZkMigrationReady  0+        bool
-//	EndPoints         0+        []ControllerEndpoint
-//	Features          0+        []ControllerFeature
+//	EndPoints         0+        []RegisterControllerRecordControllerEndpoint
+//	Features          0+        []RegisterControllerRecordControllerFeature
 type RegisterControllerRecord struct {
 	// Node ID of the controller, the node.id of its configuration.
 	ControllerId int32
@@ -39,7 +39,7 @@ type RegisterControllerRecord struct {
 	// Features that the controller's software supports and their levels.
 	Features []RegisterControllerRecordControllerFeature
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // RegisterControllerRecordControllerEndpoint is an element of
@@ -66,7 +66,7 @@ type RegisterControllerRecordControllerEndpoint struct {
 	// SASL_SSL.
 	SecurityProtocol int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // RegisterControllerRecordControllerFeature is an element of
@@ -88,7 +88,7 @@ type RegisterControllerRecordControllerFeature struct {
 	// Highest level of the feature that the node supports.
 	MaxSupportedVersion int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewRegisterControllerRecord returns a RegisterControllerRecord with all
@@ -110,6 +110,28 @@ func (*RegisterControllerRecord) Info() kwire.Info { return registerControllerRe
 // SetDefaults sets all fields to their defaults.
 func (m *RegisterControllerRecord) SetDefaults() { *m = RegisterControllerRecord{} }
 
+// FindEndPoint returns the first element of EndPoints with the given key, or
+// nil if there is none. It uses linear search.
+func (m *RegisterControllerRecord) FindEndPoint(name string) *RegisterControllerRecordControllerEndpoint {
+	for i := range m.EndPoints {
+		if e := &m.EndPoints[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
+// FindFeature returns the first element of Features with the given key, or nil
+// if there is none. It uses linear search.
+func (m *RegisterControllerRecord) FindFeature(name string) *RegisterControllerRecordControllerFeature {
+	for i := range m.Features {
+		if e := &m.Features[i]; e.Name == name {
+			return e
+		}
+	}
+	return nil
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *RegisterControllerRecord) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -130,7 +152,7 @@ func (m *RegisterControllerRecord) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RegisterControllerRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&registerControllerRecordInfo, version, m == nil)
@@ -166,47 +188,58 @@ func (m *RegisterControllerRecordControllerFeature) SetDefaults() {
 	*m = RegisterControllerRecordControllerFeature{}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *RegisterControllerRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 21)
 	p := b[len(b)-21:]
 	binary.BigEndian.PutUint32(p, uint32(m.ControllerId))
 	copy(p[4:], m.IncarnationId[:])
 	p[20] = codec.BoolByte(m.ZkMigrationReady)
+
 	b = codec.AppendCompactLen(b, len(m.EndPoints))
 	for j, list := 0, m.EndPoints; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
+
 		b = codec.Extend(b, 4)
 		p := b[len(b)-4:]
 		binary.BigEndian.PutUint16(p, elem.Port)
 		binary.BigEndian.PutUint16(p[2:], uint16(elem.SecurityProtocol))
+
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "EndPoints", j)
 		}
 	}
+
 	b = codec.AppendCompactLen(b, len(m.Features))
 	for j, list := 0, m.Features; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
+
 		b = codec.Extend(b, 4)
 		p := b[len(b)-4:]
 		binary.BigEndian.PutUint16(p, uint16(elem.MinSupportedVersion))
 		binary.BigEndian.PutUint16(p[2:], uint16(elem.MaxSupportedVersion))
+
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Features", j)
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *RegisterControllerRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ControllerId, i = d.Int32(b, i, "ControllerId")
 	m.IncarnationId, i = d.UUID(b, i, "IncarnationId")
 	m.ZkMigrationReady, i = d.Bool(b, i, "ZkMigrationReady")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "EndPoints")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "EndPoints") // 7 is a lower bound on an element's size
 	if n > cap(m.EndPoints) || m.EndPoints == nil {
 		m.EndPoints = make([]RegisterControllerRecordControllerEndpoint, n)
 	}
@@ -215,6 +248,7 @@ func (m *RegisterControllerRecord) decode(d *codec.Decoder, b []byte, i int, ver
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		i = d.CompactString(b, i, &elem.Host, "Host")
+
 		if i < 0 || len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "Port:2 SecurityProtocol:2"), "EndPoints", j)
 		}
@@ -222,13 +256,15 @@ func (m *RegisterControllerRecord) decode(d *codec.Decoder, b []byte, i int, ver
 		elem.Port = binary.BigEndian.Uint16(p)
 		elem.SecurityProtocol = int16(binary.BigEndian.Uint16(p[2:]))
 		i += 4
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "EndPoints", j)
 		}
 	}
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Features")
+
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Features") // 6 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n > cap(m.Features) || m.Features == nil {
 		m.Features = make([]RegisterControllerRecordControllerFeature, n)
@@ -237,6 +273,7 @@ func (m *RegisterControllerRecord) decode(d *codec.Decoder, b []byte, i int, ver
 	for j, list := 0, m.Features; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
+
 		if i < 0 || len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "MinSupportedVersion:2 MaxSupportedVersion:2"), "Features", j)
 		}
@@ -244,11 +281,13 @@ func (m *RegisterControllerRecord) decode(d *codec.Decoder, b []byte, i int, ver
 		elem.MinSupportedVersion = int16(binary.BigEndian.Uint16(p))
 		elem.MaxSupportedVersion = int16(binary.BigEndian.Uint16(p[2:]))
 		i += 4
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Features", j)
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -19,7 +19,7 @@ type RemoveAccessControlEntryRecord struct {
 	// UUID of the entry, from the AccessControlEntryRecord that added it.
 	Id kwire.UUID
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewRemoveAccessControlEntryRecord returns a RemoveAccessControlEntryRecord
@@ -63,7 +63,7 @@ func (m *RemoveAccessControlEntryRecord) Decode(src []byte, version int16) error
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RemoveAccessControlEntryRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&removeAccessControlEntryRecordInfo, version, m == nil)
@@ -74,11 +74,14 @@ func (m *RemoveAccessControlEntryRecord) DecodeWith(src []byte, version int16, f
 	return d.End(src, i, &removeAccessControlEntryRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *RemoveAccessControlEntryRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.Id[:]...)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *RemoveAccessControlEntryRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Id, i = d.UUID(b, i, "Id")
 	return d.UnknownTags(b, i, &m.UnknownTags)

@@ -18,7 +18,7 @@ type RemoveDelegationTokenRecord struct {
 	// ID of the token, from the DelegationTokenRecord that stored it.
 	TokenId string
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewRemoveDelegationTokenRecord returns a RemoveDelegationTokenRecord with
@@ -62,7 +62,7 @@ func (m *RemoveDelegationTokenRecord) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RemoveDelegationTokenRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&removeDelegationTokenRecordInfo, version, m == nil)
@@ -74,11 +74,14 @@ func (m *RemoveDelegationTokenRecord) DecodeWith(src []byte, version int16, flag
 	return d.End(src, i, &removeDelegationTokenRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *RemoveDelegationTokenRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.TokenId), "TokenId"), m.TokenId...)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *RemoveDelegationTokenRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactString(b, i, &m.TokenId, "TokenId")
 	return d.UnknownTags(b, i, &m.UnknownTags)

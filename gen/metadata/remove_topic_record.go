@@ -17,7 +17,7 @@ type RemoveTopicRecord struct {
 	// UUID of the deleted topic, from its TopicRecord.
 	TopicId kwire.UUID
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewRemoveTopicRecord returns a RemoveTopicRecord with all fields set to
@@ -59,7 +59,7 @@ func (m *RemoveTopicRecord) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RemoveTopicRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&removeTopicRecordInfo, version, m == nil)
@@ -70,11 +70,14 @@ func (m *RemoveTopicRecord) DecodeWith(src []byte, version int16, flags kwire.De
 	return d.End(src, i, &removeTopicRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *RemoveTopicRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *RemoveTopicRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.TopicId, i = d.UUID(b, i, "TopicId")
 	return d.UnknownTags(b, i, &m.UnknownTags)

@@ -23,7 +23,7 @@ type RemoveUserScramCredentialRecord struct {
 	// SCRAM-SHA-512.
 	Mechanism int8
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewRemoveUserScramCredentialRecord returns a RemoveUserScramCredentialRecord
@@ -67,7 +67,7 @@ func (m *RemoveUserScramCredentialRecord) Decode(src []byte, version int16) erro
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RemoveUserScramCredentialRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&removeUserScramCredentialRecordInfo, version, m == nil)
@@ -79,12 +79,15 @@ func (m *RemoveUserScramCredentialRecord) DecodeWith(src []byte, version int16, 
 	return d.End(src, i, &removeUserScramCredentialRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *RemoveUserScramCredentialRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = append(b, byte(m.Mechanism))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *RemoveUserScramCredentialRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 	m.Mechanism, i = d.Int8(b, i, "Mechanism")

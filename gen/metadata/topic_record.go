@@ -22,7 +22,7 @@ type TopicRecord struct {
 	// new one (KIP-516).
 	TopicId kwire.UUID
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewTopicRecord returns a TopicRecord with all fields set to their defaults.
@@ -59,7 +59,7 @@ func (m *TopicRecord) EncodedSize(version int16) (int, error) { return codec.Enc
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *TopicRecord) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *TopicRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&topicRecordInfo, version, m == nil)
@@ -71,12 +71,15 @@ func (m *TopicRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFl
 	return d.End(src, i, &topicRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *TopicRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = append(b, m.TopicId[:]...)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *TopicRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 	m.TopicId, i = d.UUID(b, i, "TopicId")

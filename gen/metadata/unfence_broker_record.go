@@ -25,7 +25,7 @@ type UnfenceBrokerRecord struct {
 	// Epoch of the broker's registration, which must be the current one.
 	Epoch int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewUnfenceBrokerRecord returns an UnfenceBrokerRecord with all fields set to
@@ -67,7 +67,7 @@ func (m *UnfenceBrokerRecord) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *UnfenceBrokerRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&unfenceBrokerRecordInfo, version, m == nil)
@@ -78,14 +78,18 @@ func (m *UnfenceBrokerRecord) DecodeWith(src []byte, version int16, flags kwire.
 	return d.End(src, i, &unfenceBrokerRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *UnfenceBrokerRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
 	p := b[len(b)-12:]
 	binary.BigEndian.PutUint32(p, uint32(m.Id))
 	binary.BigEndian.PutUint64(p[4:], uint64(m.Epoch))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *UnfenceBrokerRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Id, i = d.Int32(b, i, "Id")
 	m.Epoch, i = d.Int64(b, i, "Epoch")

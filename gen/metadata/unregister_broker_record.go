@@ -24,7 +24,7 @@ type UnregisterBrokerRecord struct {
 	// Epoch of the registration to remove; it must be the broker's current one.
 	BrokerEpoch int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewUnregisterBrokerRecord returns an UnregisterBrokerRecord with all fields
@@ -66,7 +66,7 @@ func (m *UnregisterBrokerRecord) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *UnregisterBrokerRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&unregisterBrokerRecordInfo, version, m == nil)
@@ -77,14 +77,18 @@ func (m *UnregisterBrokerRecord) DecodeWith(src []byte, version int16, flags kwi
 	return d.End(src, i, &unregisterBrokerRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *UnregisterBrokerRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
 	p := b[len(b)-12:]
 	binary.BigEndian.PutUint32(p, uint32(m.BrokerId))
 	binary.BigEndian.PutUint64(p[4:], uint64(m.BrokerEpoch))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *UnregisterBrokerRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.BrokerId, i = d.Int32(b, i, "BrokerId")
 	m.BrokerEpoch, i = d.Int64(b, i, "BrokerEpoch")

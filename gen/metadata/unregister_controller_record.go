@@ -21,7 +21,7 @@ type UnregisterControllerRecord struct {
 	// Node ID of the controller whose registration is removed.
 	ControllerId int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewUnregisterControllerRecord returns an UnregisterControllerRecord with all
@@ -65,7 +65,7 @@ func (m *UnregisterControllerRecord) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *UnregisterControllerRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&unregisterControllerRecordInfo, version, m == nil)
@@ -76,11 +76,14 @@ func (m *UnregisterControllerRecord) DecodeWith(src []byte, version int16, flags
 	return d.End(src, i, &unregisterControllerRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *UnregisterControllerRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.ControllerId))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *UnregisterControllerRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ControllerId, i = d.Int32(b, i, "ControllerId")
 	return d.UnknownTags(b, i, &m.UnknownTags)

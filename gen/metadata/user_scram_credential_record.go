@@ -47,7 +47,7 @@ type UserScramCredentialRecord struct {
 	// more rounds make guessing costlier.
 	Iterations int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewUserScramCredentialRecord returns an UserScramCredentialRecord with all
@@ -101,7 +101,7 @@ func (m *UserScramCredentialRecord) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *UserScramCredentialRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&userScramCredentialRecordInfo, version, m == nil)
@@ -113,6 +113,7 @@ func (m *UserScramCredentialRecord) DecodeWith(src []byte, version int16, flags 
 	return d.End(src, i, &userScramCredentialRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *UserScramCredentialRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = append(b, byte(m.Mechanism))
@@ -126,6 +127,8 @@ func (m *UserScramCredentialRecord) encode(e *codec.Encoder, b []byte, version i
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *UserScramCredentialRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 	m.Mechanism, i = d.Int8(b, i, "Mechanism")

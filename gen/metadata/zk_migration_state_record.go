@@ -26,7 +26,7 @@ type ZkMigrationStateRecord struct {
 	// Migration, 2 PreMigration, 3 PostMigration.
 	ZkMigrationState int8
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewZkMigrationStateRecord returns a ZkMigrationStateRecord with all fields
@@ -68,7 +68,7 @@ func (m *ZkMigrationStateRecord) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ZkMigrationStateRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&zkMigrationStateRecordInfo, version, m == nil)
@@ -79,11 +79,14 @@ func (m *ZkMigrationStateRecord) DecodeWith(src []byte, version int16, flags kwi
 	return d.End(src, i, &zkMigrationStateRecordInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ZkMigrationStateRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, byte(m.ZkMigrationState))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ZkMigrationStateRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ZkMigrationState, i = d.Int8(b, i, "ZkMigrationState")
 	return d.UnknownTags(b, i, &m.UnknownTags)

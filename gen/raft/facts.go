@@ -3,10 +3,28 @@
 package raft
 
 // The linker omits the methods below if a program does not use them.
+//
+// Each field has its name and type as in the schema, its versions, and options:
+//
+//	null=7+      the versions in which it is nullable
+//	tag0=12+     its tag, and the versions in which it is tagged
+//	flexible=2+  its flexible versions, if they differ from those of the message
+//	entity=x     its entity type
+//	key          it is a map key
+//	ignorable    it is omitted without an error in versions that lack it
 
 // SchemaFacts describes the fields for package kreflect.
 func (*QuorumStateData) SchemaFacts() string {
-	return `
-QuorumStateData: ClusterId string 0; LeaderId int32 0+; LeaderEpoch int32 0+; VotedId int32 0+; VotedDirectoryId uuid 1+; AppliedOffset int64 0; CurrentVoters []Voter 0 null=0
-Voter: VoterId int32 0`
+	return "" +
+		"\nQuorumStateData:" +
+		" ClusterId string 0" +
+		"; LeaderId int32 0+" +
+		"; LeaderEpoch int32 0+" +
+		"; VotedId int32 0+" +
+		"; VotedDirectoryId uuid 1+" +
+		"; AppliedOffset int64 0" +
+		"; CurrentVoters []Voter 0 null=0" +
+
+		"\nVoter:" +
+		" VoterId int32 0"
 }

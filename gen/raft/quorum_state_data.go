@@ -28,7 +28,7 @@ import (
 //	VotedId           0+        int32
 //	VotedDirectoryId  1+        uuid
 //	AppliedOffset     0         int64
-//	CurrentVoters     0         []Voter, nullable
+//	CurrentVoters     0         []QuorumStateDataVoter, nullable
 type QuorumStateData struct {
 	// ID of the cluster that the node is part of. Kafka does not use it and
 	// leaves it empty.
@@ -71,7 +71,7 @@ type QuorumStateData struct {
 	// Versions 0, can be null, default empty.
 	CurrentVoters []QuorumStateDataVoter
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // QuorumStateDataVoter is an element of QuorumStateData.CurrentVoters.
@@ -84,7 +84,7 @@ type QuorumStateDataVoter struct {
 	// Versions 0.
 	VoterId int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewQuorumStateData returns a QuorumStateData with all fields set to their
@@ -139,7 +139,7 @@ func (m *QuorumStateData) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *QuorumStateData) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&quorumStateDataInfo, version, m == nil)
@@ -158,17 +158,20 @@ func NewQuorumStateDataVoter() *QuorumStateDataVoter { return new(QuorumStateDat
 // SetDefaults sets all fields to their defaults.
 func (m *QuorumStateDataVoter) SetDefaults() { *m = QuorumStateDataVoter{} }
 
+// encode appends m to b, and records the first error in e.
 func (m *QuorumStateData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version == 0 {
 		b = append(e.CompactStringLen(b, len(m.ClusterId), "ClusterId"), m.ClusterId...)
 	} else if m.ClusterId != "" {
 		return e.NotInVersion("ClusterId")
 	}
+
 	b = codec.Extend(b, 12)
 	p := b[len(b)-12:]
 	binary.BigEndian.PutUint32(p, uint32(m.LeaderId))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderEpoch))
 	binary.BigEndian.PutUint32(p[8:], uint32(m.VotedId))
+
 	if version >= 1 {
 		b = append(b, m.VotedDirectoryId[:]...)
 		if m.AppliedOffset != 0 {
@@ -182,6 +185,7 @@ func (m *QuorumStateData) encode(e *codec.Encoder, b []byte, version int16) []by
 			return e.NotInVersion("VotedDirectoryId")
 		}
 		b = binary.BigEndian.AppendUint64(b, uint64(m.AppliedOffset))
+
 		b = codec.AppendCompactLen(b, codec.NullableLen(m.CurrentVoters))
 		if e.Failed() {
 			return b
@@ -190,15 +194,18 @@ func (m *QuorumStateData) encode(e *codec.Encoder, b []byte, version int16) []by
 			elem := &list[j]
 			b = binary.BigEndian.AppendUint32(b, uint32(elem.VoterId))
 			if elem.UnknownTags.IsEmpty() {
-				b = append(b, 0)
+				b = append(b, 0) // no tagged fields
 			} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 				return e.InElement(b, "CurrentVoters", j)
 			}
 		}
 	}
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *QuorumStateData) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	var n int
 	if version == 0 {
@@ -209,6 +216,7 @@ func (m *QuorumStateData) decode(d *codec.Decoder, b []byte, i int, version int1
 	m.LeaderId, i = d.Int32(b, i, "LeaderId")
 	m.LeaderEpoch, i = d.Int32(b, i, "LeaderEpoch")
 	m.VotedId, i = d.Int32(b, i, "VotedId")
+
 	if version >= 1 {
 		m.VotedDirectoryId, i = d.UUID(b, i, "VotedDirectoryId")
 		m.AppliedOffset = 0
@@ -216,7 +224,8 @@ func (m *QuorumStateData) decode(d *codec.Decoder, b []byte, i int, version int1
 	} else {
 		m.VotedDirectoryId = kwire.UUID{}
 		m.AppliedOffset, i = d.Int64(b, i, "AppliedOffset")
-		n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 5, "CurrentVoters")
+
+		n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 5, "CurrentVoters") // 5 is a lower bound on an element's size
 		if n < 0 {
 			m.CurrentVoters = nil
 		} else {
@@ -232,12 +241,14 @@ func (m *QuorumStateData) decode(d *codec.Decoder, b []byte, i int, version int1
 			}
 			elem.VoterId = int32(binary.BigEndian.Uint32(b[i:]))
 			i += 4
+
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "CurrentVoters", j)
 			}
 		}
 	}
+
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

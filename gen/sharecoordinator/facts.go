@@ -3,29 +3,67 @@
 package sharecoordinator
 
 // The linker omits the methods below if a program does not use them.
+//
+// Each field has its name and type as in the schema, its versions, and options:
+//
+//	null=7+      the versions in which it is nullable
+//	tag0=12+     its tag, and the versions in which it is tagged
+//	flexible=2+  its flexible versions, if they differ from those of the message
+//	entity=x     its entity type
+//	key          it is a map key
+//	ignorable    it is omitted without an error in versions that lack it
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareSnapshotKey) SchemaFacts() string {
-	return `
-ShareSnapshotKey: GroupId string 0+; TopicId uuid 0+; Partition int32 0+`
+	return "" +
+		"\nShareSnapshotKey:" +
+		" GroupId string 0+" +
+		"; TopicId uuid 0+" +
+		"; Partition int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareSnapshotValue) SchemaFacts() string {
-	return `
-ShareSnapshotValue: SnapshotEpoch int32 0+; StateEpoch int32 0+; LeaderEpoch int32 0+; StartOffset int64 0+; DeliveryCompleteCount int32 0+ tag0=0+; CreateTimestamp int64 0+; WriteTimestamp int64 0+; StateBatches []StateBatch 0+
-StateBatch: FirstOffset int64 0+; LastOffset int64 0+; DeliveryState int8 0+; DeliveryCount int16 0+`
+	return "" +
+		"\nShareSnapshotValue:" +
+		" SnapshotEpoch int32 0+" +
+		"; StateEpoch int32 0+" +
+		"; LeaderEpoch int32 0+" +
+		"; StartOffset int64 0+" +
+		"; DeliveryCompleteCount int32 0+ tag0=0+" +
+		"; CreateTimestamp int64 0+" +
+		"; WriteTimestamp int64 0+" +
+		"; StateBatches []StateBatch 0+" +
+
+		"\nStateBatch:" +
+		" FirstOffset int64 0+" +
+		"; LastOffset int64 0+" +
+		"; DeliveryState int8 0+" +
+		"; DeliveryCount int16 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareUpdateKey) SchemaFacts() string {
-	return `
-ShareUpdateKey: GroupId string 0+; TopicId uuid 0+; Partition int32 0+`
+	return "" +
+		"\nShareUpdateKey:" +
+		" GroupId string 0+" +
+		"; TopicId uuid 0+" +
+		"; Partition int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ShareUpdateValue) SchemaFacts() string {
-	return `
-ShareUpdateValue: SnapshotEpoch int32 0+; LeaderEpoch int32 0+; StartOffset int64 0+; DeliveryCompleteCount int32 0+ tag0=0+; StateBatches []StateBatch 0+
-StateBatch: FirstOffset int64 0+; LastOffset int64 0+; DeliveryState int8 0+; DeliveryCount int16 0+`
+	return "" +
+		"\nShareUpdateValue:" +
+		" SnapshotEpoch int32 0+" +
+		"; LeaderEpoch int32 0+" +
+		"; StartOffset int64 0+" +
+		"; DeliveryCompleteCount int32 0+ tag0=0+" +
+		"; StateBatches []StateBatch 0+" +
+
+		"\nStateBatch:" +
+		" FirstOffset int64 0+" +
+		"; LastOffset int64 0+" +
+		"; DeliveryState int8 0+" +
+		"; DeliveryCount int16 0+"
 }

@@ -30,7 +30,7 @@ import (
 //	DeliveryCompleteCount  0+        int32, tag 0
 //	CreateTimestamp        0+        int64
 //	WriteTimestamp         0+        int64
-//	StateBatches           0+        []StateBatch
+//	StateBatches           0+        []ShareSnapshotValueStateBatch
 type ShareSnapshotValue struct {
 	// Number of the snapshot, one higher with each new snapshot of the
 	// share-partition.
@@ -64,7 +64,7 @@ type ShareSnapshotValue struct {
 	// Ranges of records with the same state.
 	StateBatches []ShareSnapshotValueStateBatch
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareSnapshotValueStateBatch is an element of
@@ -88,7 +88,7 @@ type ShareSnapshotValueStateBatch struct {
 	// How often these records have been handed to a consumer so far.
 	DeliveryCount int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewShareSnapshotValue returns a ShareSnapshotValue with all fields set to
@@ -138,7 +138,7 @@ func (m *ShareSnapshotValue) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareSnapshotValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&shareSnapshotValueInfo, version, m == nil)
@@ -158,6 +158,7 @@ func NewShareSnapshotValueStateBatch() *ShareSnapshotValueStateBatch {
 // SetDefaults sets all fields to their defaults.
 func (m *ShareSnapshotValueStateBatch) SetDefaults() { *m = ShareSnapshotValueStateBatch{} }
 
+// encode appends m to b, and records the first error in e.
 func (m *ShareSnapshotValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 36)
 	p := b[len(b)-36:]
@@ -167,6 +168,7 @@ func (m *ShareSnapshotValue) encode(e *codec.Encoder, b []byte, version int16) [
 	binary.BigEndian.PutUint64(p[12:], uint64(m.StartOffset))
 	binary.BigEndian.PutUint64(p[20:], uint64(m.CreateTimestamp))
 	binary.BigEndian.PutUint64(p[28:], uint64(m.WriteTimestamp))
+
 	b = codec.AppendCompactLen(b, len(m.StateBatches))
 	for j, list := 0, m.StateBatches; j < len(list); j++ {
 		elem := &list[j]
@@ -176,33 +178,41 @@ func (m *ShareSnapshotValue) encode(e *codec.Encoder, b []byte, version int16) [
 		binary.BigEndian.PutUint64(p[8:], uint64(elem.LastOffset))
 		p[16] = byte(elem.DeliveryState)
 		binary.BigEndian.PutUint16(p[17:], uint16(elem.DeliveryCount))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "StateBatches", j)
 		}
 	}
+
 	if m.DeliveryCompleteCount != -1 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *ShareSnapshotValue) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if m.DeliveryCompleteCount != -1 {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if m.DeliveryCompleteCount != -1 {
 		b, start = e.BeginTag(b, 0)
 		b = binary.BigEndian.AppendUint32(b, uint32(m.DeliveryCompleteCount))
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ShareSnapshotValue) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.SnapshotEpoch, i = d.Int32(b, i, "SnapshotEpoch")
 	m.StateEpoch, i = d.Int32(b, i, "StateEpoch")
@@ -210,7 +220,8 @@ func (m *ShareSnapshotValue) decode(d *codec.Decoder, b []byte, i int, version i
 	m.StartOffset, i = d.Int64(b, i, "StartOffset")
 	m.CreateTimestamp, i = d.Int64(b, i, "CreateTimestamp")
 	m.WriteTimestamp, i = d.Int64(b, i, "WriteTimestamp")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "StateBatches")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "StateBatches") // 20 is a lower bound on an element's size
 	if n > cap(m.StateBatches) || m.StateBatches == nil {
 		m.StateBatches = make([]ShareSnapshotValueStateBatch, n)
 	}
@@ -226,22 +237,26 @@ func (m *ShareSnapshotValue) decode(d *codec.Decoder, b []byte, i int, version i
 		elem.DeliveryState = int8(p[16])
 		elem.DeliveryCount = int16(binary.BigEndian.Uint16(p[17:]))
 		i += 19
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "StateBatches", j)
 		}
 	}
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.DeliveryCompleteCount = -1
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *ShareSnapshotValue) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
 	var found [1]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -254,6 +269,7 @@ func (m *ShareSnapshotValue) decodeTags(d *codec.Decoder, b []byte, i int, versi
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.DeliveryCompleteCount = -1
 	}

@@ -71,7 +71,7 @@ func (m *ShareUpdateKey) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareUpdateKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&shareUpdateKeyInfo, version, m == nil)
@@ -83,15 +83,20 @@ func (m *ShareUpdateKey) DecodeWith(src []byte, version int16, flags kwire.Decod
 	return d.End(src, i, &shareUpdateKeyInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *ShareUpdateKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
+
 	b = codec.Extend(b, 20)
 	p := b[len(b)-20:]
 	copy(p, m.TopicId[:])
 	binary.BigEndian.PutUint32(p[16:], uint32(m.Partition))
+
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ShareUpdateKey) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.ClassicString(b, i, &m.GroupId, "GroupId")
 	m.TopicId, i = d.UUID(b, i, "TopicId")

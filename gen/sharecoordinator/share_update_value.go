@@ -25,7 +25,7 @@ import (
 //	LeaderEpoch            0+        int32
 //	StartOffset            0+        int64
 //	DeliveryCompleteCount  0+        int32, tag 0
-//	StateBatches           0+        []StateBatch
+//	StateBatches           0+        []ShareUpdateValueStateBatch
 type ShareUpdateValue struct {
 	// Number of the snapshot that the update applies to.
 	SnapshotEpoch int32
@@ -45,7 +45,7 @@ type ShareUpdateValue struct {
 	// Ranges of records whose state has changed; other records keep theirs.
 	StateBatches []ShareUpdateValueStateBatch
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // ShareUpdateValueStateBatch is an element of ShareUpdateValue.StateBatches.
@@ -68,7 +68,7 @@ type ShareUpdateValueStateBatch struct {
 	// How often these records have been handed to a consumer so far.
 	DeliveryCount int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewShareUpdateValue returns a ShareUpdateValue with all fields set to their
@@ -118,7 +118,7 @@ func (m *ShareUpdateValue) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareUpdateValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&shareUpdateValueInfo, version, m == nil)
@@ -138,12 +138,14 @@ func NewShareUpdateValueStateBatch() *ShareUpdateValueStateBatch {
 // SetDefaults sets all fields to their defaults.
 func (m *ShareUpdateValueStateBatch) SetDefaults() { *m = ShareUpdateValueStateBatch{} }
 
+// encode appends m to b, and records the first error in e.
 func (m *ShareUpdateValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 16)
 	p := b[len(b)-16:]
 	binary.BigEndian.PutUint32(p, uint32(m.SnapshotEpoch))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderEpoch))
 	binary.BigEndian.PutUint64(p[8:], uint64(m.StartOffset))
+
 	b = codec.AppendCompactLen(b, len(m.StateBatches))
 	for j, list := 0, m.StateBatches; j < len(list); j++ {
 		elem := &list[j]
@@ -153,38 +155,47 @@ func (m *ShareUpdateValue) encode(e *codec.Encoder, b []byte, version int16) []b
 		binary.BigEndian.PutUint64(p[8:], uint64(elem.LastOffset))
 		p[16] = byte(elem.DeliveryState)
 		binary.BigEndian.PutUint16(p[17:], uint16(elem.DeliveryCount))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "StateBatches", j)
 		}
 	}
+
 	if m.DeliveryCompleteCount != -1 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *ShareUpdateValue) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if m.DeliveryCompleteCount != -1 {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if m.DeliveryCompleteCount != -1 {
 		b, start = e.BeginTag(b, 0)
 		b = binary.BigEndian.AppendUint32(b, uint32(m.DeliveryCompleteCount))
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ShareUpdateValue) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.SnapshotEpoch, i = d.Int32(b, i, "SnapshotEpoch")
 	m.LeaderEpoch, i = d.Int32(b, i, "LeaderEpoch")
 	m.StartOffset, i = d.Int64(b, i, "StartOffset")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "StateBatches")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "StateBatches") // 20 is a lower bound on an element's size
 	if n > cap(m.StateBatches) || m.StateBatches == nil {
 		m.StateBatches = make([]ShareUpdateValueStateBatch, n)
 	}
@@ -200,22 +211,26 @@ func (m *ShareUpdateValue) decode(d *codec.Decoder, b []byte, i int, version int
 		elem.DeliveryState = int8(p[16])
 		elem.DeliveryCount = int16(binary.BigEndian.Uint16(p[17:]))
 		i += 19
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "StateBatches", j)
 		}
 	}
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.DeliveryCompleteCount = -1
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *ShareUpdateValue) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
 	var found [1]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -228,6 +243,7 @@ func (m *ShareUpdateValue) decodeTags(d *codec.Decoder, b []byte, i int, version
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.DeliveryCompleteCount = -1
 	}

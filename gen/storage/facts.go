@@ -3,41 +3,116 @@
 package storage
 
 // The linker omits the methods below if a program does not use them.
+//
+// Each field has its name and type as in the schema, its versions, and options:
+//
+//	null=7+      the versions in which it is nullable
+//	tag0=12+     its tag, and the versions in which it is tagged
+//	flexible=2+  its flexible versions, if they differ from those of the message
+//	entity=x     its entity type
+//	key          it is a map key
+//	ignorable    it is omitted without an error in versions that lack it
 
 // SchemaFacts describes the fields for package kreflect.
 func (*ProducerSnapshot) SchemaFacts() string {
-	return `
-ProducerSnapshot: Crc uint32 1+; ProducerEntries []ProducerEntry 1+
-ProducerEntry: ProducerId int64 1+; Epoch int16 1+; LastSequence int32 1+; LastOffset int64 1+; OffsetDelta int32 1+; Timestamp int64 1+; CoordinatorEpoch int32 1+; CurrentTxnFirstOffset int64 1+`
+	return "" +
+		"\nProducerSnapshot:" +
+		" Crc uint32 1+" +
+		"; ProducerEntries []ProducerEntry 1+" +
+
+		"\nProducerEntry:" +
+		" ProducerId int64 1+" +
+		"; Epoch int16 1+" +
+		"; LastSequence int32 1+" +
+		"; LastOffset int64 1+" +
+		"; OffsetDelta int32 1+" +
+		"; Timestamp int64 1+" +
+		"; CoordinatorEpoch int32 1+" +
+		"; CurrentTxnFirstOffset int64 1+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*RemoteLogSegmentMetadataRecord) SchemaFacts() string {
-	return `
-RemoteLogSegmentMetadataRecord: RemoteLogSegmentId RemoteLogSegmentIdEntry 0+; StartOffset int64 0+; EndOffset int64 0+; BrokerId int32 0+; MaxTimestampMs int64 0+; EventTimestampMs int64 0+; SegmentLeaderEpochs []SegmentLeaderEpochEntry 0+; SegmentSizeInBytes int32 0+; CustomMetadata bytes 0+ null=0+; RemoteLogSegmentState int8 0+; TxnIndexEmpty bool 0+ tag0=0+
-RemoteLogSegmentIdEntry: TopicIdPartition TopicIdPartitionEntry 0+; Id uuid 0+
-TopicIdPartitionEntry: Name string 0+; Id uuid 0+; Partition int32 0+
-SegmentLeaderEpochEntry: LeaderEpoch int32 0+; Offset int64 0+`
+	return "" +
+		"\nRemoteLogSegmentMetadataRecord:" +
+		" RemoteLogSegmentId RemoteLogSegmentIdEntry 0+" +
+		"; StartOffset int64 0+" +
+		"; EndOffset int64 0+" +
+		"; BrokerId int32 0+" +
+		"; MaxTimestampMs int64 0+" +
+		"; EventTimestampMs int64 0+" +
+		"; SegmentLeaderEpochs []SegmentLeaderEpochEntry 0+" +
+		"; SegmentSizeInBytes int32 0+" +
+		"; CustomMetadata bytes 0+ null=0+" +
+		"; RemoteLogSegmentState int8 0+" +
+		"; TxnIndexEmpty bool 0+ tag0=0+" +
+
+		"\nRemoteLogSegmentIdEntry:" +
+		" TopicIdPartition TopicIdPartitionEntry 0+" +
+		"; Id uuid 0+" +
+
+		"\nTopicIdPartitionEntry:" +
+		" Name string 0+" +
+		"; Id uuid 0+" +
+		"; Partition int32 0+" +
+
+		"\nSegmentLeaderEpochEntry:" +
+		" LeaderEpoch int32 0+" +
+		"; Offset int64 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*RemoteLogSegmentMetadataSnapshotRecord) SchemaFacts() string {
-	return `
-RemoteLogSegmentMetadataSnapshotRecord: SegmentId uuid 0+; StartOffset int64 0+; EndOffset int64 0+; BrokerId int32 0+; MaxTimestampMs int64 0+; EventTimestampMs int64 0+; SegmentLeaderEpochs []SegmentLeaderEpochEntry 0+; SegmentSizeInBytes int32 0+; CustomMetadata bytes 0+ null=0+; RemoteLogSegmentState int8 0+; TxnIndexEmpty bool 0+ tag0=0+
-SegmentLeaderEpochEntry: LeaderEpoch int32 0+; Offset int64 0+`
+	return "" +
+		"\nRemoteLogSegmentMetadataSnapshotRecord:" +
+		" SegmentId uuid 0+" +
+		"; StartOffset int64 0+" +
+		"; EndOffset int64 0+" +
+		"; BrokerId int32 0+" +
+		"; MaxTimestampMs int64 0+" +
+		"; EventTimestampMs int64 0+" +
+		"; SegmentLeaderEpochs []SegmentLeaderEpochEntry 0+" +
+		"; SegmentSizeInBytes int32 0+" +
+		"; CustomMetadata bytes 0+ null=0+" +
+		"; RemoteLogSegmentState int8 0+" +
+		"; TxnIndexEmpty bool 0+ tag0=0+" +
+
+		"\nSegmentLeaderEpochEntry:" +
+		" LeaderEpoch int32 0+" +
+		"; Offset int64 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*RemoteLogSegmentMetadataUpdateRecord) SchemaFacts() string {
-	return `
-RemoteLogSegmentMetadataUpdateRecord: RemoteLogSegmentId RemoteLogSegmentIdEntry 0+; BrokerId int32 0+; EventTimestampMs int64 0+; CustomMetadata bytes 0+ null=0+; RemoteLogSegmentState int8 0+
-RemoteLogSegmentIdEntry: TopicIdPartition TopicIdPartitionEntry 0+; Id uuid 0+
-TopicIdPartitionEntry: Name string 0+; Id uuid 0+; Partition int32 0+`
+	return "" +
+		"\nRemoteLogSegmentMetadataUpdateRecord:" +
+		" RemoteLogSegmentId RemoteLogSegmentIdEntry 0+" +
+		"; BrokerId int32 0+" +
+		"; EventTimestampMs int64 0+" +
+		"; CustomMetadata bytes 0+ null=0+" +
+		"; RemoteLogSegmentState int8 0+" +
+
+		"\nRemoteLogSegmentIdEntry:" +
+		" TopicIdPartition TopicIdPartitionEntry 0+" +
+		"; Id uuid 0+" +
+
+		"\nTopicIdPartitionEntry:" +
+		" Name string 0+" +
+		"; Id uuid 0+" +
+		"; Partition int32 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*RemotePartitionDeleteMetadataRecord) SchemaFacts() string {
-	return `
-RemotePartitionDeleteMetadataRecord: TopicIdPartition TopicIdPartitionEntry 0+; BrokerId int32 0+; EventTimestampMs int64 0+; RemotePartitionDeleteState int8 0+
-TopicIdPartitionEntry: Name string 0+; Id uuid 0+; Partition int32 0+`
+	return "" +
+		"\nRemotePartitionDeleteMetadataRecord:" +
+		" TopicIdPartition TopicIdPartitionEntry 0+" +
+		"; BrokerId int32 0+" +
+		"; EventTimestampMs int64 0+" +
+		"; RemotePartitionDeleteState int8 0+" +
+
+		"\nTopicIdPartitionEntry:" +
+		" Name string 0+" +
+		"; Id uuid 0+" +
+		"; Partition int32 0+"
 }

@@ -19,7 +19,7 @@ import (
 //
 //	field            versions  wire type
 //	Crc              1+        uint32
-//	ProducerEntries  1+        []ProducerEntry
+//	ProducerEntries  1+        []ProducerSnapshotProducerEntry
 type ProducerSnapshot struct {
 	// CRC-32C checksum of the bytes that follow it, from ProducerEntries to the
 	// end.
@@ -112,7 +112,7 @@ func (m *ProducerSnapshot) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ProducerSnapshot) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 1 {
 		return codec.Unsupported(&producerSnapshotInfo, version, m == nil)
@@ -132,8 +132,10 @@ func NewProducerSnapshotProducerEntry() *ProducerSnapshotProducerEntry {
 // SetDefaults sets all fields to their defaults.
 func (m *ProducerSnapshotProducerEntry) SetDefaults() { *m = ProducerSnapshotProducerEntry{} }
 
+// encode appends m to b, and records the first error in e.
 func (m *ProducerSnapshot) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, m.Crc)
+
 	b = codec.AppendClassicLen(b, len(m.ProducerEntries))
 	for j, list := 0, m.ProducerEntries; j < len(list); j++ {
 		elem := &list[j]
@@ -148,12 +150,16 @@ func (m *ProducerSnapshot) encode(e *codec.Encoder, b []byte, version int16) []b
 		binary.BigEndian.PutUint32(p[34:], uint32(elem.CoordinatorEpoch))
 		binary.BigEndian.PutUint64(p[38:], uint64(elem.CurrentTxnFirstOffset))
 	}
+
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *ProducerSnapshot) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Crc, i = d.Uint32(b, i, "Crc")
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 46, "ProducerEntries")
+
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 46, "ProducerEntries") // 46 is a lower bound on an element's size
 	if n > cap(m.ProducerEntries) || m.ProducerEntries == nil {
 		m.ProducerEntries = make([]ProducerSnapshotProducerEntry, n)
 	}
@@ -174,5 +180,6 @@ func (m *ProducerSnapshot) decode(d *codec.Decoder, b []byte, i int, version int
 		elem.CurrentTxnFirstOffset = int64(binary.BigEndian.Uint64(p[38:]))
 		i += 46
 	}
+
 	return i
 }

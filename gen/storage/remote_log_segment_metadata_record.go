@@ -16,13 +16,13 @@ import (
 // copied to remote storage, and describes it (KIP-405).
 //
 //	field                  versions  wire type
-//	RemoteLogSegmentId     0+        RemoteLogSegmentIdEntry
+//	RemoteLogSegmentId     0+        RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry
 //	StartOffset            0+        int64
 //	EndOffset              0+        int64
 //	BrokerId               0+        int32
 //	MaxTimestampMs         0+        int64
 //	EventTimestampMs       0+        int64
-//	SegmentLeaderEpochs    0+        []SegmentLeaderEpochEntry
+//	SegmentLeaderEpochs    0+        []RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry
 //	SegmentSizeInBytes     0+        int32
 //	CustomMetadata         0+        bytes, nullable
 //	RemoteLogSegmentState  0+        int8
@@ -69,14 +69,14 @@ type RemoteLogSegmentMetadataRecord struct {
 	// not fetch its transaction index.
 	TxnIndexEmpty bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry is the type of
 // RemoteLogSegmentMetadataRecord.RemoteLogSegmentId.
 //
 //	field             versions  wire type
-//	TopicIdPartition  0+        TopicIdPartitionEntry
+//	TopicIdPartition  0+        RemoteLogSegmentMetadataRecordTopicIdPartitionEntry
 //	Id                0+        uuid
 type RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry struct {
 	// Partition whose log the segment is a part of.
@@ -85,7 +85,7 @@ type RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry struct {
 	// UUID of the segment in remote storage, new for each attempt to copy one.
 	Id kwire.UUID
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // RemoteLogSegmentMetadataRecordTopicIdPartitionEntry is the type of
@@ -106,7 +106,7 @@ type RemoteLogSegmentMetadataRecordTopicIdPartitionEntry struct {
 	// Partition number within the topic, counted from 0.
 	Partition int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry is an element of
@@ -122,7 +122,7 @@ type RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry struct {
 	// First offset in the segment that belongs to LeaderEpoch.
 	Offset int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewRemoteLogSegmentMetadataRecord returns a RemoteLogSegmentMetadataRecord
@@ -178,7 +178,7 @@ func (m *RemoteLogSegmentMetadataRecord) Decode(src []byte, version int16) error
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RemoteLogSegmentMetadataRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&remoteLogSegmentMetadataRecordInfo, version, m == nil)
@@ -225,8 +225,10 @@ func (m *RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry) SetDefaults() {
 	*m = RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry{}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *RemoteLogSegmentMetadataRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.InField(m.RemoteLogSegmentId.encode(e, b, version), "RemoteLogSegmentId")
+
 	b = codec.Extend(b, 36)
 	p := b[len(b)-36:]
 	binary.BigEndian.PutUint64(p, uint64(m.StartOffset))
@@ -234,6 +236,7 @@ func (m *RemoteLogSegmentMetadataRecord) encode(e *codec.Encoder, b []byte, vers
 	binary.BigEndian.PutUint32(p[16:], uint32(m.BrokerId))
 	binary.BigEndian.PutUint64(p[20:], uint64(m.MaxTimestampMs))
 	binary.BigEndian.PutUint64(p[28:], uint64(m.EventTimestampMs))
+
 	b = codec.AppendCompactLen(b, len(m.SegmentLeaderEpochs))
 	if e.Failed() {
 		return b
@@ -244,37 +247,46 @@ func (m *RemoteLogSegmentMetadataRecord) encode(e *codec.Encoder, b []byte, vers
 		p := b[len(b)-12:]
 		binary.BigEndian.PutUint32(p, uint32(elem.LeaderEpoch))
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.Offset))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "SegmentLeaderEpochs", j)
 		}
 	}
+
 	b = binary.BigEndian.AppendUint32(b, uint32(m.SegmentSizeInBytes))
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.CustomMetadata))
 	b = e.Content(b, m.CustomMetadata)
 	b = append(b, byte(m.RemoteLogSegmentState))
+
 	if m.TxnIndexEmpty || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *RemoteLogSegmentMetadataRecord) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if m.TxnIndexEmpty {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if m.TxnIndexEmpty {
 		b, start = e.BeginTag(b, 0)
 		b = append(b, codec.BoolByte(m.TxnIndexEmpty))
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *RemoteLogSegmentMetadataRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.InField(m.RemoteLogSegmentId.decode(d, b, i, version), "RemoteLogSegmentId")
 	m.StartOffset, i = d.Int64(b, i, "StartOffset")
@@ -282,7 +294,8 @@ func (m *RemoteLogSegmentMetadataRecord) decode(d *codec.Decoder, b []byte, i in
 	m.BrokerId, i = d.Int32(b, i, "BrokerId")
 	m.MaxTimestampMs, i = d.Int64(b, i, "MaxTimestampMs")
 	m.EventTimestampMs, i = d.Int64(b, i, "EventTimestampMs")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "SegmentLeaderEpochs")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "SegmentLeaderEpochs") // 13 is a lower bound on an element's size
 	if n > cap(m.SegmentLeaderEpochs) || m.SegmentLeaderEpochs == nil {
 		m.SegmentLeaderEpochs = make([]RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry, n)
 	}
@@ -296,25 +309,30 @@ func (m *RemoteLogSegmentMetadataRecord) decode(d *codec.Decoder, b []byte, i in
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p))
 		elem.Offset = int64(binary.BigEndian.Uint64(p[4:]))
 		i += 12
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "SegmentLeaderEpochs", j)
 		}
 	}
+
 	m.SegmentSizeInBytes, i = d.Int32(b, i, "SegmentSizeInBytes")
 	i = d.CompactBytes(b, i, codec.Compact|codec.Nullable, &m.CustomMetadata, "CustomMetadata")
 	m.RemoteLogSegmentState, i = d.Int8(b, i, "RemoteLogSegmentState")
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.TxnIndexEmpty = false
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *RemoteLogSegmentMetadataRecord) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
 	var found [1]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -327,6 +345,7 @@ func (m *RemoteLogSegmentMetadataRecord) decodeTags(d *codec.Decoder, b []byte, 
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.TxnIndexEmpty = false
 	}
@@ -347,10 +366,12 @@ func (m *RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry) decode(d *codec.
 
 func (m *RemoteLogSegmentMetadataRecordTopicIdPartitionEntry) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.String(b, codec.Compact, m.Name, "Name")
+
 	b = codec.Extend(b, 20)
 	p := b[len(b)-20:]
 	copy(p, m.Id[:])
 	binary.BigEndian.PutUint32(p[16:], uint32(m.Partition))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

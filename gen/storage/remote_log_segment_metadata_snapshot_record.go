@@ -23,7 +23,7 @@ import (
 //	BrokerId               0+        int32
 //	MaxTimestampMs         0+        int64
 //	EventTimestampMs       0+        int64
-//	SegmentLeaderEpochs    0+        []SegmentLeaderEpochEntry
+//	SegmentLeaderEpochs    0+        []RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry
 //	SegmentSizeInBytes     0+        int32
 //	CustomMetadata         0+        bytes, nullable
 //	RemoteLogSegmentState  0+        int8
@@ -71,7 +71,7 @@ type RemoteLogSegmentMetadataSnapshotRecord struct {
 	// not fetch its transaction index.
 	TxnIndexEmpty bool
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry is an element
@@ -87,7 +87,7 @@ type RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry struct {
 	// First offset in the segment that belongs to LeaderEpoch.
 	Offset int64
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewRemoteLogSegmentMetadataSnapshotRecord returns a
@@ -148,7 +148,7 @@ func (m *RemoteLogSegmentMetadataSnapshotRecord) Decode(src []byte, version int1
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RemoteLogSegmentMetadataSnapshotRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&remoteLogSegmentMetadataSnapshotRecordInfo, version, m == nil)
@@ -171,6 +171,7 @@ func (m *RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry) SetDefau
 	*m = RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry{}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *RemoteLogSegmentMetadataSnapshotRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 52)
 	p := b[len(b)-52:]
@@ -180,6 +181,7 @@ func (m *RemoteLogSegmentMetadataSnapshotRecord) encode(e *codec.Encoder, b []by
 	binary.BigEndian.PutUint32(p[32:], uint32(m.BrokerId))
 	binary.BigEndian.PutUint64(p[36:], uint64(m.MaxTimestampMs))
 	binary.BigEndian.PutUint64(p[44:], uint64(m.EventTimestampMs))
+
 	b = codec.AppendCompactLen(b, len(m.SegmentLeaderEpochs))
 	for j, list := 0, m.SegmentLeaderEpochs; j < len(list); j++ {
 		elem := &list[j]
@@ -187,37 +189,46 @@ func (m *RemoteLogSegmentMetadataSnapshotRecord) encode(e *codec.Encoder, b []by
 		p := b[len(b)-12:]
 		binary.BigEndian.PutUint32(p, uint32(elem.LeaderEpoch))
 		binary.BigEndian.PutUint64(p[4:], uint64(elem.Offset))
+
 		if elem.UnknownTags.IsEmpty() {
-			b = append(b, 0)
+			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "SegmentLeaderEpochs", j)
 		}
 	}
+
 	b = binary.BigEndian.AppendUint32(b, uint32(m.SegmentSizeInBytes))
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.CustomMetadata))
 	b = e.Content(b, m.CustomMetadata)
 	b = append(b, byte(m.RemoteLogSegmentState))
+
 	if m.TxnIndexEmpty || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *RemoteLogSegmentMetadataSnapshotRecord) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if m.TxnIndexEmpty {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if m.TxnIndexEmpty {
 		b, start = e.BeginTag(b, 0)
 		b = append(b, codec.BoolByte(m.TxnIndexEmpty))
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *RemoteLogSegmentMetadataSnapshotRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.SegmentId, i = d.UUID(b, i, "SegmentId")
 	m.StartOffset, i = d.Int64(b, i, "StartOffset")
@@ -225,7 +236,8 @@ func (m *RemoteLogSegmentMetadataSnapshotRecord) decode(d *codec.Decoder, b []by
 	m.BrokerId, i = d.Int32(b, i, "BrokerId")
 	m.MaxTimestampMs, i = d.Int64(b, i, "MaxTimestampMs")
 	m.EventTimestampMs, i = d.Int64(b, i, "EventTimestampMs")
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "SegmentLeaderEpochs")
+
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "SegmentLeaderEpochs") // 13 is a lower bound on an element's size
 	if n > cap(m.SegmentLeaderEpochs) || m.SegmentLeaderEpochs == nil {
 		m.SegmentLeaderEpochs = make([]RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry, n)
 	}
@@ -239,25 +251,30 @@ func (m *RemoteLogSegmentMetadataSnapshotRecord) decode(d *codec.Decoder, b []by
 		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p))
 		elem.Offset = int64(binary.BigEndian.Uint64(p[4:]))
 		i += 12
+
 		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			i++
+			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "SegmentLeaderEpochs", j)
 		}
 	}
+
 	m.SegmentSizeInBytes, i = d.Int32(b, i, "SegmentSizeInBytes")
 	i = d.CompactBytes(b, i, codec.Compact|codec.Nullable, &m.CustomMetadata, "CustomMetadata")
 	m.RemoteLogSegmentState, i = d.Int8(b, i, "RemoteLogSegmentState")
+
 	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
 		m.TxnIndexEmpty = false
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *RemoteLogSegmentMetadataSnapshotRecord) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
 	var found [1]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -270,6 +287,7 @@ func (m *RemoteLogSegmentMetadataSnapshotRecord) decodeTags(d *codec.Decoder, b 
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.TxnIndexEmpty = false
 	}

@@ -16,7 +16,7 @@ import (
 // has a new state (KIP-405).
 //
 //	field                  versions  wire type
-//	RemoteLogSegmentId     0+        RemoteLogSegmentIdEntry
+//	RemoteLogSegmentId     0+        RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry
 //	BrokerId               0+        int32
 //	EventTimestampMs       0+        int64
 //	CustomMetadata         0+        bytes, nullable
@@ -42,14 +42,14 @@ type RemoteLogSegmentMetadataUpdateRecord struct {
 	// started, 3 deletion finished.
 	RemoteLogSegmentState int8
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry is the type of
 // RemoteLogSegmentMetadataUpdateRecord.RemoteLogSegmentId.
 //
 //	field             versions  wire type
-//	TopicIdPartition  0+        TopicIdPartitionEntry
+//	TopicIdPartition  0+        RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry
 //	Id                0+        uuid
 type RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry struct {
 	// Partition whose log the segment is a part of.
@@ -59,7 +59,7 @@ type RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry struct {
 	// announced it.
 	Id kwire.UUID
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry is the type of
@@ -80,7 +80,7 @@ type RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry struct {
 	// Partition number within the topic, counted from 0.
 	Partition int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewRemoteLogSegmentMetadataUpdateRecord returns a
@@ -140,7 +140,7 @@ func (m *RemoteLogSegmentMetadataUpdateRecord) Decode(src []byte, version int16)
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RemoteLogSegmentMetadataUpdateRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&remoteLogSegmentMetadataUpdateRecordInfo, version, m == nil)
@@ -175,18 +175,23 @@ func (m *RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry) SetDefaults(
 	*m = RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry{}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *RemoteLogSegmentMetadataUpdateRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.InField(m.RemoteLogSegmentId.encode(e, b, version), "RemoteLogSegmentId")
+
 	b = codec.Extend(b, 12)
 	p := b[len(b)-12:]
 	binary.BigEndian.PutUint32(p, uint32(m.BrokerId))
 	binary.BigEndian.PutUint64(p[4:], uint64(m.EventTimestampMs))
+
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.CustomMetadata))
 	b = e.Content(b, m.CustomMetadata)
 	b = append(b, byte(m.RemoteLogSegmentState))
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *RemoteLogSegmentMetadataUpdateRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.InField(m.RemoteLogSegmentId.decode(d, b, i, version), "RemoteLogSegmentId")
 	m.BrokerId, i = d.Int32(b, i, "BrokerId")
@@ -210,10 +215,12 @@ func (m *RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry) decode(d *
 
 func (m *RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.String(b, codec.Compact, m.Name, "Name")
+
 	b = codec.Extend(b, 20)
 	p := b[len(b)-20:]
 	copy(p, m.Id[:])
 	binary.BigEndian.PutUint32(p[16:], uint32(m.Partition))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

@@ -16,7 +16,7 @@ import (
 // partition's data in remote storage (KIP-405).
 //
 //	field                       versions  wire type
-//	TopicIdPartition            0+        TopicIdPartitionEntry
+//	TopicIdPartition            0+        RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry
 //	BrokerId                    0+        int32
 //	EventTimestampMs            0+        int64
 //	RemotePartitionDeleteState  0+        int8
@@ -35,7 +35,7 @@ type RemotePartitionDeleteMetadataRecord struct {
 	// Stage of the deletion: 0 marked for deletion, 1 started, 2 finished.
 	RemotePartitionDeleteState int8
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry is the type of
@@ -56,7 +56,7 @@ type RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry struct {
 	// Partition number within the topic, counted from 0.
 	Partition int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewRemotePartitionDeleteMetadataRecord returns a
@@ -104,7 +104,7 @@ func (m *RemotePartitionDeleteMetadataRecord) Decode(src []byte, version int16) 
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RemotePartitionDeleteMetadataRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&remotePartitionDeleteMetadataRecordInfo, version, m == nil)
@@ -128,16 +128,21 @@ func (m *RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry) SetDefaults()
 	*m = RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry{}
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *RemotePartitionDeleteMetadataRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.InField(m.TopicIdPartition.encode(e, b, version), "TopicIdPartition")
+
 	b = codec.Extend(b, 13)
 	p := b[len(b)-13:]
 	binary.BigEndian.PutUint32(p, uint32(m.BrokerId))
 	binary.BigEndian.PutUint64(p[4:], uint64(m.EventTimestampMs))
 	p[12] = byte(m.RemotePartitionDeleteState)
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *RemotePartitionDeleteMetadataRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.InField(m.TopicIdPartition.decode(d, b, i, version), "TopicIdPartition")
 	m.BrokerId, i = d.Int32(b, i, "BrokerId")
@@ -148,10 +153,12 @@ func (m *RemotePartitionDeleteMetadataRecord) decode(d *codec.Decoder, b []byte,
 
 func (m *RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.String(b, codec.Compact, m.Name, "Name")
+
 	b = codec.Extend(b, 20)
 	p := b[len(b)-20:]
 	copy(p, m.Id[:])
 	binary.BigEndian.PutUint32(p[16:], uint32(m.Partition))
+
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

@@ -3,13 +3,47 @@
 package streams
 
 // The linker omits the methods below if a program does not use them.
+//
+// Each field has its name and type as in the schema, its versions, and options:
+//
+//	null=7+      the versions in which it is nullable
+//	tag0=12+     its tag, and the versions in which it is tagged
+//	flexible=2+  its flexible versions, if they differ from those of the message
+//	entity=x     its entity type
+//	key          it is a map key
+//	ignorable    it is omitted without an error in versions that lack it
 
 // SchemaFacts describes the fields for package kreflect.
 func (*SubscriptionInfoData) SchemaFacts() string {
-	return `
-SubscriptionInfoData: version int32 1+; latestSupportedVersion int32 3+; processId uuid 1+; prevTasks []TaskId 1-6; standbyTasks []TaskId 1-6; userEndPoint bytes 2+; taskOffsetSums []TaskOffsetSum 7+; uniqueField int8 8+; errorCode int32 9+; clientTags []ClientTag 11+
-TaskId: topicGroupId int32 1-6; partition int32 1-6
-TaskOffsetSum: topicGroupId int32 7+; partition int32 10+; offsetSum int64 10+; namedTopology string 10+ null=10+; partitionToOffsetSum []PartitionToOffsetSum 7-9
-PartitionToOffsetSum: partition int32 7-9; offsetSum int64 7-9
-ClientTag: key bytes 11+; value bytes 11+`
+	return "" +
+		"\nSubscriptionInfoData:" +
+		" version int32 1+" +
+		"; latestSupportedVersion int32 3+" +
+		"; processId uuid 1+" +
+		"; prevTasks []TaskId 1-6" +
+		"; standbyTasks []TaskId 1-6" +
+		"; userEndPoint bytes 2+" +
+		"; taskOffsetSums []TaskOffsetSum 7+" +
+		"; uniqueField int8 8+" +
+		"; errorCode int32 9+" +
+		"; clientTags []ClientTag 11+" +
+
+		"\nTaskId:" +
+		" topicGroupId int32 1-6" +
+		"; partition int32 1-6" +
+
+		"\nTaskOffsetSum:" +
+		" topicGroupId int32 7+" +
+		"; partition int32 10+" +
+		"; offsetSum int64 10+" +
+		"; namedTopology string 10+ null=10+" +
+		"; partitionToOffsetSum []PartitionToOffsetSum 7-9" +
+
+		"\nPartitionToOffsetSum:" +
+		" partition int32 7-9" +
+		"; offsetSum int64 7-9" +
+
+		"\nClientTag:" +
+		" key bytes 11+" +
+		"; value bytes 11+"
 }

@@ -46,16 +46,16 @@ import (
 // [NewSubscriptionInfoData].
 //
 //	field                   versions  wire type
-//	version                 1+        int32
-//	latestSupportedVersion  3+        int32
-//	processId               1+        uuid
-//	prevTasks               1-6       []TaskId
-//	standbyTasks            1-6       []TaskId
-//	userEndPoint            2+        bytes
-//	taskOffsetSums          7+        []TaskOffsetSum
-//	uniqueField             8+        int8
-//	errorCode               9+        int32
-//	clientTags              11+       []ClientTag
+//	Version                 1+        int32
+//	LatestSupportedVersion  3+        int32
+//	ProcessId               1+        uuid
+//	PrevTasks               1-6       []SubscriptionInfoDataTaskId
+//	StandbyTasks            1-6       []SubscriptionInfoDataTaskId
+//	UserEndPoint            2+        bytes
+//	TaskOffsetSums          7+        []SubscriptionInfoDataTaskOffsetSum
+//	UniqueField             8+        int8
+//	ErrorCode               9+        int32
+//	ClientTags              11+       []SubscriptionInfoDataClientTag
 type SubscriptionInfoData struct {
 	// Version in which the rest is encoded, equal to the version of this
 	// message.
@@ -116,8 +116,8 @@ type SubscriptionInfoData struct {
 // and an element of SubscriptionInfoData.StandbyTasks.
 //
 //	field         versions  wire type
-//	topicGroupId  1-6       int32
-//	partition     1-6       int32
+//	TopicGroupId  1-6       int32
+//	Partition     1-6       int32
 type SubscriptionInfoDataTaskId struct {
 	// Number of the subtopology that the task belongs to.
 	//
@@ -137,11 +137,11 @@ type SubscriptionInfoDataTaskId struct {
 // with [kwire.Add], and see [NewSubscriptionInfoDataTaskOffsetSum].
 //
 //	field                 versions  wire type
-//	topicGroupId          7+        int32
-//	partition             10+       int32
-//	offsetSum             10+       int64
-//	namedTopology         10+       string, nullable
-//	partitionToOffsetSum  7-9       []PartitionToOffsetSum
+//	TopicGroupId          7+        int32
+//	Partition             10+       int32
+//	OffsetSum             10+       int64
+//	NamedTopology         10+       string, nullable
+//	PartitionToOffsetSum  7-9       []SubscriptionInfoDataPartitionToOffsetSum
 type SubscriptionInfoDataTaskOffsetSum struct {
 	// Number of the subtopology that the entry is about.
 	//
@@ -175,8 +175,8 @@ type SubscriptionInfoDataTaskOffsetSum struct {
 // SubscriptionInfoDataTaskOffsetSum.PartitionToOffsetSum.
 //
 //	field      versions  wire type
-//	partition  7-9       int32
-//	offsetSum  7-9       int64
+//	Partition  7-9       int32
+//	OffsetSum  7-9       int64
 type SubscriptionInfoDataPartitionToOffsetSum struct {
 	// Partition number of the input topics that the task reads.
 	//
@@ -194,8 +194,8 @@ type SubscriptionInfoDataPartitionToOffsetSum struct {
 // SubscriptionInfoData.ClientTags.
 //
 //	field  versions  wire type
-//	key    11+       bytes
-//	value  11+       bytes
+//	Key    11+       bytes
+//	Value  11+       bytes
 type SubscriptionInfoDataClientTag struct {
 	// Tag name as UTF-8 text, for instance zone or cluster.
 	//
@@ -267,7 +267,7 @@ func (m *SubscriptionInfoData) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *SubscriptionInfoData) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 11 {
 		return codec.Unsupported(&subscriptionInfoDataInfo, version, m == nil)
@@ -324,11 +324,13 @@ func NewSubscriptionInfoDataClientTag() *SubscriptionInfoDataClientTag {
 // SetDefaults sets all fields to their defaults.
 func (m *SubscriptionInfoDataClientTag) SetDefaults() { *m = SubscriptionInfoDataClientTag{} }
 
-// subscriptionInfoDataSlabs batches the allocations of nested slices.
+// subscriptionInfoDataSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type subscriptionInfoDataSlabs struct {
 	subscriptionInfoDataPartitionToOffsetSumList codec.Slab[SubscriptionInfoDataPartitionToOffsetSum]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *SubscriptionInfoData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.Version))
 	if version >= 3 {
@@ -337,6 +339,7 @@ func (m *SubscriptionInfoData) encode(e *codec.Encoder, b []byte, version int16)
 		return e.NotInVersionWithDefault("latestSupportedVersion", "-1")
 	}
 	b = append(b, m.ProcessId[:]...)
+
 	if version <= 6 {
 		b = codec.AppendClassicLen(b, len(m.PrevTasks))
 		if e.Failed() {
@@ -347,6 +350,7 @@ func (m *SubscriptionInfoData) encode(e *codec.Encoder, b []byte, version int16)
 				return e.InElement(b, "prevTasks", j)
 			}
 		}
+
 		b = codec.AppendClassicLen(b, len(m.StandbyTasks))
 		if e.Failed() {
 			return b
@@ -364,12 +368,14 @@ func (m *SubscriptionInfoData) encode(e *codec.Encoder, b []byte, version int16)
 			return e.NotInVersion("standbyTasks")
 		}
 	}
+
 	if version >= 2 {
 		b = codec.AppendClassicLen(b, len(m.UserEndPoint))
 		b = e.Content(b, m.UserEndPoint)
 	} else if len(m.UserEndPoint) != 0 {
 		return e.NotInVersion("userEndPoint")
 	}
+
 	if version >= 7 {
 		b = codec.AppendClassicLen(b, len(m.TaskOffsetSums))
 		if e.Failed() {
@@ -383,6 +389,7 @@ func (m *SubscriptionInfoData) encode(e *codec.Encoder, b []byte, version int16)
 	} else if len(m.TaskOffsetSums) != 0 {
 		return e.NotInVersion("taskOffsetSums")
 	}
+
 	if version >= 8 {
 		b = append(b, byte(m.UniqueField))
 	} else if m.UniqueField != 0 {
@@ -393,6 +400,7 @@ func (m *SubscriptionInfoData) encode(e *codec.Encoder, b []byte, version int16)
 	} else if m.ErrorCode != 0 {
 		return e.NotInVersion("errorCode")
 	}
+
 	if version >= 11 {
 		b = codec.AppendClassicLen(b, len(m.ClientTags))
 		if e.Failed() {
@@ -408,9 +416,12 @@ func (m *SubscriptionInfoData) encode(e *codec.Encoder, b []byte, version int16)
 	} else if len(m.ClientTags) != 0 {
 		return e.NotInVersion("clientTags")
 	}
+
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *SubscriptionInfoData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *subscriptionInfoDataSlabs) int {
 	var n int
 	m.Version, i = d.Int32(b, i, "version")
@@ -420,8 +431,9 @@ func (m *SubscriptionInfoData) decode(d *codec.Decoder, b []byte, i int, version
 		m.LatestSupportedVersion = -1
 	}
 	m.ProcessId, i = d.UUID(b, i, "processId")
+
 	if version <= 6 {
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 8, "prevTasks")
+		n, i = d.ClassicArrayLen(b, i, codec.Classic, 8, "prevTasks") // 8 is a lower bound on an element's size
 		if n > cap(m.PrevTasks) || m.PrevTasks == nil {
 			m.PrevTasks = make([]SubscriptionInfoDataTaskId, n)
 		}
@@ -431,7 +443,8 @@ func (m *SubscriptionInfoData) decode(d *codec.Decoder, b []byte, i int, version
 				return d.InElement(i, "prevTasks", j)
 			}
 		}
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 8, "standbyTasks")
+
+		n, i = d.ClassicArrayLen(b, i, codec.Classic, 8, "standbyTasks") // 8 is a lower bound on an element's size
 		if n > cap(m.StandbyTasks) || m.StandbyTasks == nil {
 			m.StandbyTasks = make([]SubscriptionInfoDataTaskId, n)
 		}
@@ -445,18 +458,20 @@ func (m *SubscriptionInfoData) decode(d *codec.Decoder, b []byte, i int, version
 		m.PrevTasks = nil
 		m.StandbyTasks = nil
 	}
+
 	if version >= 2 {
 		i = d.ClassicBytes(b, i, codec.Classic, &m.UserEndPoint, "userEndPoint")
 	} else {
 		m.UserEndPoint = nil
 	}
+
 	if version >= 7 {
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 4, "taskOffsetSums")
+		n, i = d.ClassicArrayLen(b, i, codec.Classic, 4, "taskOffsetSums") // 4 is a lower bound on an element's size
 		d.ExpectTopics(n)
 		if n > cap(m.TaskOffsetSums) || m.TaskOffsetSums == nil {
 			m.TaskOffsetSums = codec.MakeOuter[SubscriptionInfoDataTaskOffsetSum](n, &slabs.subscriptionInfoDataPartitionToOffsetSumList)
 		} else if n > len(m.TaskOffsetSums) {
-			clear(m.TaskOffsetSums[len(m.TaskOffsetSums):n])
+			clear(m.TaskOffsetSums[len(m.TaskOffsetSums):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.TaskOffsetSums = m.TaskOffsetSums[:n]
 		for j := range m.TaskOffsetSums {
@@ -467,6 +482,7 @@ func (m *SubscriptionInfoData) decode(d *codec.Decoder, b []byte, i int, version
 	} else {
 		m.TaskOffsetSums = nil
 	}
+
 	if version >= 8 {
 		m.UniqueField, i = d.Int8(b, i, "uniqueField")
 	} else {
@@ -477,8 +493,9 @@ func (m *SubscriptionInfoData) decode(d *codec.Decoder, b []byte, i int, version
 	} else {
 		m.ErrorCode = 0
 	}
+
 	if version >= 11 {
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 8, "clientTags")
+		n, i = d.ClassicArrayLen(b, i, codec.Classic, 8, "clientTags") // 8 is a lower bound on an element's size
 		if n > cap(m.ClientTags) || m.ClientTags == nil {
 			m.ClientTags = make([]SubscriptionInfoDataClientTag, n)
 		}
@@ -494,6 +511,7 @@ func (m *SubscriptionInfoData) decode(d *codec.Decoder, b []byte, i int, version
 	} else {
 		m.ClientTags = nil
 	}
+
 	return i
 }
 
@@ -502,6 +520,7 @@ func (m *SubscriptionInfoDataTaskId) encode(e *codec.Encoder, b []byte, version 
 	p := b[len(b)-8:]
 	binary.BigEndian.PutUint32(p, uint32(m.TopicGroupId))
 	binary.BigEndian.PutUint32(p[4:], uint32(m.Partition))
+
 	return b
 }
 
@@ -513,16 +532,19 @@ func (m *SubscriptionInfoDataTaskId) decode(d *codec.Decoder, b []byte, i int, v
 	m.TopicGroupId = int32(binary.BigEndian.Uint32(p))
 	m.Partition = int32(binary.BigEndian.Uint32(p[4:]))
 	i += 8
+
 	return i
 }
 
 func (m *SubscriptionInfoDataTaskOffsetSum) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = binary.BigEndian.AppendUint32(b, uint32(m.TopicGroupId))
+
 	if version >= 10 {
 		b = codec.Extend(b, 12)
 		p := b[len(b)-12:]
 		binary.BigEndian.PutUint32(p, uint32(m.Partition))
 		binary.BigEndian.PutUint64(p[4:], uint64(m.OffsetSum))
+
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.NamedTopology), "namedTopology"), m.NamedTopology)
 		if len(m.PartitionToOffsetSum) != 0 {
 			return e.NotInVersion("partitionToOffsetSum")
@@ -537,6 +559,7 @@ func (m *SubscriptionInfoDataTaskOffsetSum) encode(e *codec.Encoder, b []byte, v
 		if m.NamedTopology != kwire.StringOf("") {
 			return e.NotInVersionWithDefault("namedTopology", "kwire.StringOf(\"\")")
 		}
+
 		b = codec.AppendClassicLen(b, len(m.PartitionToOffsetSum))
 		if e.Failed() {
 			return b
@@ -549,16 +572,18 @@ func (m *SubscriptionInfoDataTaskOffsetSum) encode(e *codec.Encoder, b []byte, v
 			binary.BigEndian.PutUint64(p[4:], uint64(elem.OffsetSum))
 		}
 	}
+
 	return b
 }
 
-func (m *SubscriptionInfoDataTaskOffsetSum) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *subscriptionInfoDataSlabs, groups int) int {
+func (m *SubscriptionInfoDataTaskOffsetSum) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *subscriptionInfoDataSlabs, remaining int) int {
 	var n int
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "topicGroupId:4")
 	}
 	m.TopicGroupId = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
+
 	if version >= 10 {
 		if len(b)-i < 12 {
 			return d.ShortRun(b, i, "partition:4 offsetSum:8")
@@ -567,15 +592,17 @@ func (m *SubscriptionInfoDataTaskOffsetSum) decode(d *codec.Decoder, b []byte, i
 		m.Partition = int32(binary.BigEndian.Uint32(p))
 		m.OffsetSum = int64(binary.BigEndian.Uint64(p[4:]))
 		i += 12
+
 		i = d.ClassicNullString(b, i, &m.NamedTopology, "namedTopology")
 		m.PartitionToOffsetSum = nil
 	} else {
 		m.Partition = 0
 		m.OffsetSum = 0
 		m.NamedTopology = kwire.StringOf("")
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 12, "partitionToOffsetSum")
+
+		n, i = d.ClassicArrayLen(b, i, codec.Classic, 12, "partitionToOffsetSum") // 12 is a lower bound on an element's size
 		if n > cap(m.PartitionToOffsetSum) || m.PartitionToOffsetSum == nil {
-			m.PartitionToOffsetSum = slabs.subscriptionInfoDataPartitionToOffsetSumList.Make(n, groups, (len(b)-i)/12)
+			m.PartitionToOffsetSum = slabs.subscriptionInfoDataPartitionToOffsetSumList.Make(n, remaining, (len(b)-i)/12)
 		}
 		m.PartitionToOffsetSum = m.PartitionToOffsetSum[:n]
 		for j, list := 0, m.PartitionToOffsetSum; j < len(list); j++ {
@@ -589,5 +616,6 @@ func (m *SubscriptionInfoDataTaskOffsetSum) decode(d *codec.Decoder, b []byte, i
 			i += 12
 		}
 	}
+
 	return i
 }

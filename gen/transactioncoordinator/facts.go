@@ -3,16 +3,40 @@
 package transactioncoordinator
 
 // The linker omits the methods below if a program does not use them.
+//
+// Each field has its name and type as in the schema, its versions, and options:
+//
+//	null=7+      the versions in which it is nullable
+//	tag0=12+     its tag, and the versions in which it is tagged
+//	flexible=2+  its flexible versions, if they differ from those of the message
+//	entity=x     its entity type
+//	key          it is a map key
+//	ignorable    it is omitted without an error in versions that lack it
 
 // SchemaFacts describes the fields for package kreflect.
 func (*TransactionLogKey) SchemaFacts() string {
-	return `
-TransactionLogKey: TransactionalId string 0+`
+	return "" +
+		"\nTransactionLogKey:" +
+		" TransactionalId string 0+"
 }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*TransactionLogValue) SchemaFacts() string {
-	return `
-TransactionLogValue: ProducerId int64 0+; PreviousProducerId int64 1+ tag0=1+; NextProducerId int64 1+ tag1=1+; ProducerEpoch int16 0+; NextProducerEpoch int16 1+ tag3=1+; TransactionTimeoutMs int32 0+; TransactionStatus int8 0+; TransactionPartitions []PartitionsSchema 0+ null=0+; TransactionLastUpdateTimestampMs int64 0+; TransactionStartTimestampMs int64 0+; ClientTransactionVersion int16 1+ tag2=1+
-PartitionsSchema: Topic string 0+; PartitionIds []int32 0+`
+	return "" +
+		"\nTransactionLogValue:" +
+		" ProducerId int64 0+" +
+		"; PreviousProducerId int64 1+ tag0=1+" +
+		"; NextProducerId int64 1+ tag1=1+" +
+		"; ProducerEpoch int16 0+" +
+		"; NextProducerEpoch int16 1+ tag3=1+" +
+		"; TransactionTimeoutMs int32 0+" +
+		"; TransactionStatus int8 0+" +
+		"; TransactionPartitions []PartitionsSchema 0+ null=0+" +
+		"; TransactionLastUpdateTimestampMs int64 0+" +
+		"; TransactionStartTimestampMs int64 0+" +
+		"; ClientTransactionVersion int16 1+ tag2=1+" +
+
+		"\nPartitionsSchema:" +
+		" Topic string 0+" +
+		"; PartitionIds []int32 0+"
 }

@@ -61,7 +61,7 @@ func (m *TransactionLogKey) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *TransactionLogKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&transactionLogKeyInfo, version, m == nil)
@@ -73,11 +73,14 @@ func (m *TransactionLogKey) DecodeWith(src []byte, version int16, flags kwire.De
 	return d.End(src, i, &transactionLogKeyInfo, version)
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *TransactionLogKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
 	return b
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *TransactionLogKey) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.ClassicString(b, i, &m.TransactionalId, "TransactionalId")
 	return i

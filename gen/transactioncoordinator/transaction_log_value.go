@@ -31,7 +31,7 @@ import (
 //	NextProducerEpoch                 1+        int16, tag 3
 //	TransactionTimeoutMs              0+        int32
 //	TransactionStatus                 0+        int8
-//	TransactionPartitions             0+        []PartitionsSchema, nullable
+//	TransactionPartitions             0+        []TransactionLogValuePartitionsSchema, nullable
 //	TransactionLastUpdateTimestampMs  0+        int64
 //	TransactionStartTimestampMs       0+        int64
 //	ClientTransactionVersion          1+        int16, tag 2
@@ -90,7 +90,7 @@ type TransactionLogValue struct {
 	// Versions 1+.
 	ClientTransactionVersion int16
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // TransactionLogValuePartitionsSchema is an element of
@@ -106,7 +106,7 @@ type TransactionLogValuePartitionsSchema struct {
 	// Numbers of the partitions that get a marker when the transaction ends.
 	PartitionIds []int32
 
-	UnknownTags kwire.Tags // not in the schema
+	UnknownTags kwire.Tags // tagged fields that the schema does not define
 }
 
 // NewTransactionLogValue returns a TransactionLogValue with all fields set to
@@ -162,7 +162,7 @@ func (m *TransactionLogValue) Decode(src []byte, version int16) error {
 	return m.DecodeWith(src, version, 0)
 }
 
-// DecodeWith is like Decode but takes flags.
+// DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *TransactionLogValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&transactionLogValueInfo, version, m == nil)
@@ -186,19 +186,22 @@ func (m *TransactionLogValuePartitionsSchema) SetDefaults() {
 	*m = TransactionLogValuePartitionsSchema{}
 }
 
-// transactionLogValueSlabs batches the allocations of nested slices.
+// transactionLogValueSlabs batches the allocations of nested slices. See
+// [codec.Slab].
 type transactionLogValueSlabs struct {
 	int32s codec.Slab[int32]
 }
 
+// encode appends m to b, and records the first error in e.
 func (m *TransactionLogValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version == 0 {
+	if version == 0 { // not flexible
 		b = codec.Extend(b, 15)
 		p := b[len(b)-15:]
 		binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
 		binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
 		binary.BigEndian.PutUint32(p[10:], uint32(m.TransactionTimeoutMs))
 		p[14] = byte(m.TransactionStatus)
+
 		if m.PreviousProducerId != -1 {
 			return e.NotInVersionWithDefault("PreviousProducerId", "-1")
 		}
@@ -208,6 +211,7 @@ func (m *TransactionLogValue) encode(e *codec.Encoder, b []byte, version int16) 
 		if m.NextProducerEpoch != -1 {
 			return e.NotInVersionWithDefault("NextProducerEpoch", "-1")
 		}
+
 		b = codec.AppendClassicLen(b, codec.NullableLen(m.TransactionPartitions))
 		if e.Failed() {
 			return b
@@ -223,10 +227,12 @@ func (m *TransactionLogValue) encode(e *codec.Encoder, b []byte, version int16) 
 				return e.InElement(b, "TransactionPartitions", j)
 			}
 		}
+
 		b = codec.Extend(b, 16)
 		p = b[len(b)-16:]
 		binary.BigEndian.PutUint64(p, uint64(m.TransactionLastUpdateTimestampMs))
 		binary.BigEndian.PutUint64(p[8:], uint64(m.TransactionStartTimestampMs))
+
 		if m.ClientTransactionVersion != 0 {
 			return e.NotInVersion("ClientTransactionVersion")
 		}
@@ -235,12 +241,15 @@ func (m *TransactionLogValue) encode(e *codec.Encoder, b []byte, version int16) 
 		}
 		return b
 	}
+
+	// From here on, the version is flexible.
 	b = codec.Extend(b, 15)
 	p := b[len(b)-15:]
 	binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
 	binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
 	binary.BigEndian.PutUint32(p[10:], uint32(m.TransactionTimeoutMs))
 	p[14] = byte(m.TransactionStatus)
+
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.TransactionPartitions))
 	for j, list := 0, m.TransactionPartitions; j < len(list); j++ {
 		elem := &list[j]
@@ -251,16 +260,20 @@ func (m *TransactionLogValue) encode(e *codec.Encoder, b []byte, version int16) 
 			return e.InElement(b, "TransactionPartitions", j)
 		}
 	}
+
 	b = codec.Extend(b, 16)
 	p = b[len(b)-16:]
 	binary.BigEndian.PutUint64(p, uint64(m.TransactionLastUpdateTimestampMs))
 	binary.BigEndian.PutUint64(p[8:], uint64(m.TransactionStartTimestampMs))
+
 	if m.PreviousProducerId != -1 || m.NextProducerId != -1 || m.NextProducerEpoch != -1 || m.ClientTransactionVersion != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
+	// There are no tagged fields to write.
 	return append(b, 0)
 }
 
+// encodeTags appends the tagged fields, except those that have their defaults.
 func (m *TransactionLogValue) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
 	if m.PreviousProducerId != -1 {
@@ -276,6 +289,7 @@ func (m *TransactionLogValue) encodeTags(e *codec.Encoder, b []byte, version int
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
+
 	var start int
 	if m.PreviousProducerId != -1 {
 		b, start = e.BeginTag(b, 0)
@@ -297,9 +311,12 @@ func (m *TransactionLogValue) encodeTags(e *codec.Encoder, b []byte, version int
 		b = binary.BigEndian.AppendUint16(b, uint16(m.NextProducerEpoch))
 		b = e.EndTag(b, start)
 	}
+	// Unknown tags come last, and must be 4 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 4)
 }
 
+// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// After an error, which d records, the offset is negative and stays so.
 func (m *TransactionLogValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *transactionLogValueSlabs) int {
 	form := codec.FormOf(version >= 1)
 	m.ProducerId, i = d.Int64(b, i, "ProducerId")
@@ -311,7 +328,8 @@ func (m *TransactionLogValue) decode(d *codec.Decoder, b []byte, i int, version 
 		m.NextProducerId = -1
 		m.NextProducerEpoch = -1
 	}
-	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "TransactionPartitions")
+
+	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "TransactionPartitions") // 3 is a lower bound on an element's size
 	d.ExpectTopics(n)
 	if n < 0 {
 		m.TransactionPartitions = nil
@@ -319,11 +337,11 @@ func (m *TransactionLogValue) decode(d *codec.Decoder, b []byte, i int, version 
 		if n > cap(m.TransactionPartitions) || m.TransactionPartitions == nil {
 			m.TransactionPartitions = make([]TransactionLogValuePartitionsSchema, n)
 		} else if n > len(m.TransactionPartitions) {
-			clear(m.TransactionPartitions[len(m.TransactionPartitions):n])
+			clear(m.TransactionPartitions[len(m.TransactionPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.TransactionPartitions = m.TransactionPartitions[:n]
 	}
-	if version == 0 {
+	if version == 0 { // not flexible
 		for j, list := 0, m.TransactionPartitions; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.Topic, "Topic")
@@ -339,17 +357,19 @@ func (m *TransactionLogValue) decode(d *codec.Decoder, b []byte, i int, version 
 			i = d.CompactString(b, i, &elem.Topic, "Topic")
 			i = d.CompactInt32s(b, i, &elem.PartitionIds, &slabs.int32s, len(m.TransactionPartitions)-j, "PartitionIds")
 			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-				i++
+				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "TransactionPartitions", j)
 			}
 		}
 	}
+
 	m.TransactionLastUpdateTimestampMs, i = d.Int64(b, i, "TransactionLastUpdateTimestampMs")
 	m.TransactionStartTimestampMs, i = d.Int64(b, i, "TransactionStartTimestampMs")
 	if version == 0 {
 		m.ClientTransactionVersion = 0
 	}
+
 	if version == 0 {
 		m.UnknownTags = kwire.Tags{}
 		return i
@@ -359,14 +379,16 @@ func (m *TransactionLogValue) decode(d *codec.Decoder, b []byte, i int, version 
 		m.NextProducerId = -1
 		m.ClientTransactionVersion = 0
 		m.NextProducerEpoch = -1
-		return i + 1
+		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs)
 }
 
+// decodeTags reads the tagged fields, and sets missing ones to their defaults.
 func (m *TransactionLogValue) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *transactionLogValueSlabs) int {
 	var found [4]bool
 	m.UnknownTags = kwire.Tags{}
+
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -391,6 +413,7 @@ func (m *TransactionLogValue) decodeTags(d *codec.Decoder, b []byte, i int, vers
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
+
 	if !found[0] {
 		m.PreviousProducerId = -1
 	}
