@@ -37,7 +37,7 @@ func TestPortingGuideQuotesDefaults(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	contains(t, "porting-server.md", collapseSpace(readPage(t, docs+"porting-server.md")),
+	contains(t, "porting-handlers.md", collapseSpace(readPage(t, docs+"porting-handlers.md")),
 		fmt.Sprintf("`RebalanceTimeoutMs` is %d", join.RebalanceTimeoutMs),
 		fmt.Sprintf("`AllowAutoTopicCreation` is %t", metadata.AllowAutoTopicCreation),
 		fmt.Sprintf("`MaxBytes` is %d", kafka.NewFetchRequest().MaxBytes),
@@ -53,7 +53,7 @@ func TestPortingGuideListsLegacyVersions(t *testing.T) {
 		t.Fatal("the comment of kapi.OldForm lists no APIs")
 	}
 	converted = slices.DeleteFunc(converted, func(api string) bool { return api == "Metadata 0" }) // it has its own rule
-	contains(t, "porting-server.md", readPage(t, docs+"porting-server.md"), converted...)
+	contains(t, "server-checklist.md", readPage(t, docs+"server-checklist.md"), converted...)
 }
 
 // TestConvertToStandalone follows the recipe in standalone.md.
