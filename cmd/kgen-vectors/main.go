@@ -9,7 +9,9 @@
 // The first form writes the vectors of each message that the file SOURCE names in
 // double quotes, such as "FetchRequest". A directive thus keeps them in step with a test:
 //
-//	//go:generate go run github.com/kgen-go/kgen/cmd/kgen-vectors@VERSION -for codec_test.go testdata/vectors.tsv
+//	//go:generate go tool -modfile=kgen.mod kgen-vectors -for codec_test.go testdata/vectors.tsv
+//
+// See "Keep kgen out of go.mod" in docs/setup.md for the file kgen.mod.
 //
 // The second form writes all vectors, including record batches, and must run in the
 // root of a clone of kgen. There, examples/vectors/README.md describes the columns.

@@ -48,6 +48,14 @@ func (m *machine) serve(repository string, tags ...string) {
 	m.env = append(m.env, "GOPROXY="+gitrepo.Proxy(m.t, repository, gomod.KgenModule, tags...)+","+m.proxies)
 }
 
+// write creates a file below home.
+func (m *machine) write(name, text string) {
+	m.t.Helper()
+	if err := os.WriteFile(filepath.Join(m.home, name), []byte(text), 0o644); err != nil {
+		m.t.Fatal(err)
+	}
+}
+
 // run runs a script that must succeed, and returns its standard output.
 func (m *machine) run(dir, script string) string {
 	m.t.Helper()
