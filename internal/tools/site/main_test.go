@@ -1,0 +1,42 @@
+package main
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func TestMissingMDBookSaysHowToInstallIt(t *testing.T) {
+	dir := t.TempDir()
+
+	err := run(filepath.Join(dir, "mdbook"), "", dir)
+
+	if err == nil || !strings.Contains(err.Error(), "-c conda-forge mdbook") {
+		t.Errorf("run() = %v, want a command that installs mdBook", err)
+	}
+}
+
+func TestOnlyASiteIsReplaced(t *testing.T) {
+	for _, c := range []struct {
+		name    string
+		files   []string
+		refused bool
+	}{
+		{name: "no directory"},
+		{name: "earlier site", files: []string{"index.html", "toc.html"}},
+		{name: "other files", files: []string{"index.html"}, refused: true},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			dir := filepath.Join(t.TempDir(), "site")
+			for _, name := range c.files {
+				if err := write(filepath.Join(dir, name), ""); err != nil {
+					t.Fatal(err)
+				}
+			}
+
+			if err := checkReplaceable(dir); (err != nil) != c.refused {
+				t.Errorf("checkReplaceable() = %v, want an error: %t", err, c.refused)
+			}
+		})
+	}
+}
