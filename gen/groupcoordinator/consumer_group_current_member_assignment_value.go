@@ -187,7 +187,7 @@ func (m *ConsumerGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b [
 	m.PreviousMemberEpoch, i = d.Int32(b, i, "PreviousMemberEpoch")
 	m.State, i = d.Int8(b, i, "State")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AssignedPartitions") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AssignedPartitions") // checks that the input has 18+ bytes per element
 	if n > cap(m.AssignedPartitions) || m.AssignedPartitions == nil {
 		m.AssignedPartitions = make([]ConsumerGroupCurrentMemberAssignmentValueTopicPartitions, n)
 	} else if n > len(m.AssignedPartitions) {
@@ -200,7 +200,7 @@ func (m *ConsumerGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b [
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "PartitionsPendingRevocation") // 18 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "PartitionsPendingRevocation") // checks that the input has 18+ bytes per element
 	if n > cap(m.PartitionsPendingRevocation) || m.PartitionsPendingRevocation == nil {
 		m.PartitionsPendingRevocation = make([]ConsumerGroupCurrentMemberAssignmentValueTopicPartitions, n)
 	} else if n > len(m.PartitionsPendingRevocation) {

@@ -346,7 +346,7 @@ func (m *ConsumerGroupMemberMetadataValueClassicMemberMetadata) encode(e *codec.
 func (m *ConsumerGroupMemberMetadataValueClassicMemberMetadata) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupMemberMetadataValueSlabs, remaining int) int {
 	m.SessionTimeoutMs, i = d.Int32(b, i, "SessionTimeoutMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "SupportedProtocols") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "SupportedProtocols") // checks that the input has 3+ bytes per element
 	if n > cap(m.SupportedProtocols) || m.SupportedProtocols == nil {
 		m.SupportedProtocols = slabs.consumerGroupMemberMetadataValueClassicProtocolList.Make(n, remaining, (len(b)-i)/3)
 	}

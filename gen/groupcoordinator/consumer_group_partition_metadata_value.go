@@ -174,7 +174,7 @@ func (m *ConsumerGroupPartitionMetadataValue) encode(e *codec.Encoder, b []byte,
 // decode starts at b[i], reuses the memory of m, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupPartitionMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupPartitionMetadataValueSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 23, "Topics") // 23 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 23, "Topics") // checks that the input has 23+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[ConsumerGroupPartitionMetadataValueTopicMetadata](n, &slabs.consumerGroupPartitionMetadataValuePartitionMetadataList)
 	} else if n > len(m.Topics) {
@@ -227,7 +227,7 @@ func (m *ConsumerGroupPartitionMetadataValueTopicMetadata) decode(d *codec.Decod
 	m.NumPartitions = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "PartitionMetadata") // 6 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "PartitionMetadata") // checks that the input has 6+ bytes per element
 	if n > cap(m.PartitionMetadata) || m.PartitionMetadata == nil {
 		m.PartitionMetadata = slabs.consumerGroupPartitionMetadataValuePartitionMetadataList.Make(n, remaining, (len(b)-i)/6)
 	} else if n > len(m.PartitionMetadata) {

@@ -304,7 +304,7 @@ func (m *GroupMetadataValue) decode(d *codec.Decoder, b []byte, i int, version i
 		m.CurrentStateTimestamp = -1
 	}
 
-	n, i := d.ArrayLen(b, i, form, 15, "members") // 15 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 15, "members") // checks that the input has 15+ bytes per element
 	if n > cap(m.Members) || m.Members == nil {
 		m.Members = make([]GroupMetadataValueMemberMetadata, n)
 	}

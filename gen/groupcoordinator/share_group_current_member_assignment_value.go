@@ -161,7 +161,7 @@ func (m *ShareGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []by
 	m.PreviousMemberEpoch, i = d.Int32(b, i, "PreviousMemberEpoch")
 	m.State, i = d.Int8(b, i, "State")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AssignedPartitions") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AssignedPartitions") // checks that the input has 18+ bytes per element
 	if n > cap(m.AssignedPartitions) || m.AssignedPartitions == nil {
 		m.AssignedPartitions = make([]ShareGroupCurrentMemberAssignmentValueTopicPartitions, n)
 	} else if n > len(m.AssignedPartitions) {

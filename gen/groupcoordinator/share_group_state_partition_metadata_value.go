@@ -192,7 +192,7 @@ func (m *ShareGroupStatePartitionMetadataValue) encode(e *codec.Encoder, b []byt
 // decode starts at b[i], reuses the memory of m, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ShareGroupStatePartitionMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareGroupStatePartitionMetadataValueSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "InitializingTopics") // 19 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "InitializingTopics") // checks that the input has 19+ bytes per element
 	if n > cap(m.InitializingTopics) || m.InitializingTopics == nil {
 		m.InitializingTopics = make([]ShareGroupStatePartitionMetadataValueTopicPartitionsInfo, n)
 	} else if n > len(m.InitializingTopics) {
@@ -205,7 +205,7 @@ func (m *ShareGroupStatePartitionMetadataValue) decode(d *codec.Decoder, b []byt
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 19, "InitializedTopics") // 19 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 19, "InitializedTopics") // checks that the input has 19+ bytes per element
 	if n > cap(m.InitializedTopics) || m.InitializedTopics == nil {
 		m.InitializedTopics = make([]ShareGroupStatePartitionMetadataValueTopicPartitionsInfo, n)
 	} else if n > len(m.InitializedTopics) {
@@ -218,7 +218,7 @@ func (m *ShareGroupStatePartitionMetadataValue) decode(d *codec.Decoder, b []byt
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "DeletingTopics") // 18 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "DeletingTopics") // checks that the input has 18+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.DeletingTopics) || m.DeletingTopics == nil {
 		m.DeletingTopics = make([]ShareGroupStatePartitionMetadataValueTopicInfo, n)

@@ -239,7 +239,7 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []
 	m.PreviousMemberEpoch, i = d.Int32(b, i, "PreviousMemberEpoch")
 	m.State, i = d.Int8(b, i, "State")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasks") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasks") // checks that the input has 3+ bytes per element
 	if n > cap(m.ActiveTasks) || m.ActiveTasks == nil {
 		m.ActiveTasks = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
 	} else if n > len(m.ActiveTasks) {
@@ -252,7 +252,7 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasks") // 3 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasks") // checks that the input has 3+ bytes per element
 	if n > cap(m.StandbyTasks) || m.StandbyTasks == nil {
 		m.StandbyTasks = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
 	} else if n > len(m.StandbyTasks) {
@@ -265,7 +265,7 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasks") // 3 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasks") // checks that the input has 3+ bytes per element
 	if n > cap(m.WarmupTasks) || m.WarmupTasks == nil {
 		m.WarmupTasks = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
 	} else if n > len(m.WarmupTasks) {
@@ -278,7 +278,7 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasksPendingRevocation") // 3 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasksPendingRevocation") // checks that the input has 3+ bytes per element
 	if n > cap(m.ActiveTasksPendingRevocation) || m.ActiveTasksPendingRevocation == nil {
 		m.ActiveTasksPendingRevocation = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
 	} else if n > len(m.ActiveTasksPendingRevocation) {
@@ -291,7 +291,7 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasksPendingRevocation") // 3 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasksPendingRevocation") // checks that the input has 3+ bytes per element
 	if n > cap(m.StandbyTasksPendingRevocation) || m.StandbyTasksPendingRevocation == nil {
 		m.StandbyTasksPendingRevocation = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
 	} else if n > len(m.StandbyTasksPendingRevocation) {
@@ -304,7 +304,7 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasksPendingRevocation") // 3 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasksPendingRevocation") // checks that the input has 3+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.WarmupTasksPendingRevocation) || m.WarmupTasksPendingRevocation == nil {
 		m.WarmupTasksPendingRevocation = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)

@@ -254,7 +254,7 @@ func (m *StreamsGroupMemberMetadataValue) decode(d *codec.Decoder, b []byte, i i
 		i = d.InField(m.UserEndpoint.decode(d, b, i, version), "UserEndpoint")
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ClientTags") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ClientTags") // checks that the input has 3+ bytes per element
 	if n > cap(m.ClientTags) || m.ClientTags == nil {
 		m.ClientTags = make([]StreamsGroupMemberMetadataValueKeyValue, n)
 	}

@@ -252,7 +252,7 @@ func (m *StreamsGroupMetadataValue) decodeTags(d *codec.Decoder, b []byte, i int
 			t.Done(i, "ValidatedTopologyEpoch")
 		case 1:
 			found[1], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact|codec.Nullable, 3, "LastAssignmentConfigs") // 3 is a lower bound on an element's size
+			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact|codec.Nullable, 3, "LastAssignmentConfigs") // checks that the input has 3+ bytes per element
 			if n < 0 {
 				m.LastAssignmentConfigs = nil
 			} else {

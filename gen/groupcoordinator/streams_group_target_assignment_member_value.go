@@ -157,7 +157,7 @@ func (m *StreamsGroupTargetAssignmentMemberValue) encode(e *codec.Encoder, b []b
 // decode starts at b[i], reuses the memory of m, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupTargetAssignmentMemberValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTargetAssignmentMemberValueSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasks") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasks") // checks that the input has 3+ bytes per element
 	if n > cap(m.ActiveTasks) || m.ActiveTasks == nil {
 		m.ActiveTasks = make([]StreamsGroupTargetAssignmentMemberValueTaskIds, n)
 	} else if n > len(m.ActiveTasks) {
@@ -170,7 +170,7 @@ func (m *StreamsGroupTargetAssignmentMemberValue) decode(d *codec.Decoder, b []b
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasks") // 3 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasks") // checks that the input has 3+ bytes per element
 	if n > cap(m.StandbyTasks) || m.StandbyTasks == nil {
 		m.StandbyTasks = make([]StreamsGroupTargetAssignmentMemberValueTaskIds, n)
 	} else if n > len(m.StandbyTasks) {
@@ -183,7 +183,7 @@ func (m *StreamsGroupTargetAssignmentMemberValue) decode(d *codec.Decoder, b []b
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasks") // 3 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasks") // checks that the input has 3+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.WarmupTasks) || m.WarmupTasks == nil {
 		m.WarmupTasks = make([]StreamsGroupTargetAssignmentMemberValueTaskIds, n)

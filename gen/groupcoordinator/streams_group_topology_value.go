@@ -258,7 +258,7 @@ func (m *StreamsGroupTopologyValue) encode(e *codec.Encoder, b []byte, version i
 func (m *StreamsGroupTopologyValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyValueSlabs) int {
 	m.Epoch, i = d.Int32(b, i, "Epoch")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Subtopologies") // 8 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Subtopologies") // checks that the input has 8+ bytes per element
 	if n > cap(m.Subtopologies) || m.Subtopologies == nil {
 		m.Subtopologies = codec.MakeOuter[StreamsGroupTopologyValueSubtopology](n, &slabs.streamsGroupTopologyValueTopicInfoList)
 	} else if n > len(m.Subtopologies) {
@@ -322,7 +322,7 @@ func (m *StreamsGroupTopologyValueSubtopology) decode(d *codec.Decoder, b []byte
 	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 3*remaining, "SourceTopics")
 	i = d.Strings(b, i, codec.Compact, &m.SourceTopicRegex, &slabs.strings, 3*remaining, "SourceTopicRegex")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "StateChangelogTopics") // 9 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "StateChangelogTopics") // checks that the input has 9+ bytes per element
 	if n > cap(m.StateChangelogTopics) || m.StateChangelogTopics == nil {
 		m.StateChangelogTopics = slabs.streamsGroupTopologyValueTopicInfoList.Make(n, 2*remaining, (len(b)-i)/9)
 	} else if n > len(m.StateChangelogTopics) {
@@ -338,7 +338,7 @@ func (m *StreamsGroupTopologyValueSubtopology) decode(d *codec.Decoder, b []byte
 
 	i = d.Strings(b, i, codec.Compact, &m.RepartitionSinkTopics, &slabs.strings, 3*remaining, "RepartitionSinkTopics")
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "RepartitionSourceTopics") // 9 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "RepartitionSourceTopics") // checks that the input has 9+ bytes per element
 	if n > cap(m.RepartitionSourceTopics) || m.RepartitionSourceTopics == nil {
 		m.RepartitionSourceTopics = slabs.streamsGroupTopologyValueTopicInfoList.Make(n, 2*remaining, (len(b)-i)/9)
 	} else if n > len(m.RepartitionSourceTopics) {
@@ -352,7 +352,7 @@ func (m *StreamsGroupTopologyValueSubtopology) decode(d *codec.Decoder, b []byte
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 4, "CopartitionGroups") // 4 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 4, "CopartitionGroups") // checks that the input has 4+ bytes per element
 	if n > cap(m.CopartitionGroups) || m.CopartitionGroups == nil {
 		m.CopartitionGroups = slabs.streamsGroupTopologyValueCopartitionGroupList.Make(n, remaining, (len(b)-i)/4)
 	} else if n > len(m.CopartitionGroups) {
@@ -411,7 +411,7 @@ func (m *StreamsGroupTopologyValueTopicInfo) decode(d *codec.Decoder, b []byte, 
 	m.ReplicationFactor = int16(binary.BigEndian.Uint16(p[4:]))
 	i += 6
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "TopicConfigs") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "TopicConfigs") // checks that the input has 3+ bytes per element
 	if n > cap(m.TopicConfigs) || m.TopicConfigs == nil {
 		m.TopicConfigs = slabs.streamsGroupTopologyValueTopicConfigList.Make(n, remaining, (len(b)-i)/3)
 	}

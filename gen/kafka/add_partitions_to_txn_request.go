@@ -329,7 +329,7 @@ func (m *AddPartitionsToTxnRequest) decode(d *codec.Decoder, b []byte, i int, ve
 	form := codec.FormOf(version >= 3)
 	var n int
 	if version >= 4 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "Transactions") // 14 is a lower bound on an element's size
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "Transactions") // checks that the input has 14+ bytes per element
 		if n > cap(m.Transactions) || m.Transactions == nil {
 			m.Transactions = codec.MakeOuter[AddPartitionsToTxnRequestTransaction](n, &slabs.addPartitionsToTxnRequestTopicList)
 		} else if n > len(m.Transactions) {
@@ -352,7 +352,7 @@ func (m *AddPartitionsToTxnRequest) decode(d *codec.Decoder, b []byte, i int, ve
 		m.V3AndBelowProducerId, i = d.Int64(b, i, "V3AndBelowProducerId")
 		m.V3AndBelowProducerEpoch, i = d.Int16(b, i, "V3AndBelowProducerEpoch")
 
-		n, i = d.ArrayLen(b, i, form, 3, "V3AndBelowTopics") // 3 is a lower bound on an element's size
+		n, i = d.ArrayLen(b, i, form, 3, "V3AndBelowTopics") // checks that the input has 3+ bytes per element
 		d.ExpectTopics(n)
 		if n > cap(m.V3AndBelowTopics) || m.V3AndBelowTopics == nil {
 			m.V3AndBelowTopics = make([]AddPartitionsToTxnRequestTopic, n)
@@ -412,7 +412,7 @@ func (m *AddPartitionsToTxnRequestTransaction) decode(d *codec.Decoder, b []byte
 	m.VerifyOnly = p[10] != 0
 	i += 11
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = slabs.addPartitionsToTxnRequestTopicList.Make(n, remaining, (len(b)-i)/3)
 	} else if n > len(m.Topics) {

@@ -325,7 +325,7 @@ func (m *AddPartitionsToTxnResponse) decode(d *codec.Decoder, b []byte, i int, v
 	if version >= 4 {
 		m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "ResultsByTransaction") // 3 is a lower bound on an element's size
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "ResultsByTransaction") // checks that the input has 3+ bytes per element
 		if n > cap(m.ResultsByTransaction) || m.ResultsByTransaction == nil {
 			m.ResultsByTransaction = codec.MakeOuter[AddPartitionsToTxnResponseResult](n, &slabs.addPartitionsToTxnResponseTopicResultList)
 		} else if n > len(m.ResultsByTransaction) {
@@ -343,7 +343,7 @@ func (m *AddPartitionsToTxnResponse) decode(d *codec.Decoder, b []byte, i int, v
 		m.ErrorCode = 0
 		m.ResultsByTransaction = nil
 
-		n, i = d.ArrayLen(b, i, form, 3, "ResultsByTopicV3AndBelow") // 3 is a lower bound on an element's size
+		n, i = d.ArrayLen(b, i, form, 3, "ResultsByTopicV3AndBelow") // checks that the input has 3+ bytes per element
 		d.ExpectTopics(n)
 		if n > cap(m.ResultsByTopicV3AndBelow) || m.ResultsByTopicV3AndBelow == nil {
 			m.ResultsByTopicV3AndBelow = codec.MakeOuter[AddPartitionsToTxnResponseTopicResult](n, &slabs.addPartitionsToTxnResponsePartitionResultList)
@@ -388,7 +388,7 @@ func (m *AddPartitionsToTxnResponseResult) encode(e *codec.Encoder, b []byte, ve
 func (m *AddPartitionsToTxnResponseResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TransactionalId, "TransactionalId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "TopicResults") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "TopicResults") // checks that the input has 3+ bytes per element
 	if n > cap(m.TopicResults) || m.TopicResults == nil {
 		m.TopicResults = slabs.addPartitionsToTxnResponseTopicResultList.Make(n, remaining, (len(b)-i)/3)
 	} else if n > len(m.TopicResults) {
@@ -435,7 +435,7 @@ func (m *AddPartitionsToTxnResponseTopicResult) encodeClassic(e *codec.Encoder, 
 func (m *AddPartitionsToTxnResponseTopicResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "ResultsByPartition") // 6 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "ResultsByPartition") // checks that the input has 6+ bytes per element
 	if n > cap(m.ResultsByPartition) || m.ResultsByPartition == nil {
 		m.ResultsByPartition = slabs.addPartitionsToTxnResponsePartitionResultList.Make(n, remaining, (len(b)-i)/6)
 	}
@@ -486,7 +486,7 @@ func (m *AddPartitionsToTxnResponseTopicResult) encodeFlexible(e *codec.Encoder,
 func (m *AddPartitionsToTxnResponseTopicResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "ResultsByPartition") // 7 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "ResultsByPartition") // checks that the input has 7+ bytes per element
 	if n > cap(m.ResultsByPartition) || m.ResultsByPartition == nil {
 		m.ResultsByPartition = slabs.addPartitionsToTxnResponsePartitionResultList.Make(n, remaining, (len(b)-i)/7)
 	}

@@ -224,7 +224,7 @@ func (m *AlterClientQuotasRequest) encode(e *codec.Encoder, b []byte, version in
 // After an error, which d records, the offset is negative and stays so.
 func (m *AlterClientQuotasRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterClientQuotasRequestSlabs) int {
 	form := codec.FormOf(version >= 1)
-	n, i := d.ArrayLen(b, i, form, 3, "Entries") // 3 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 3, "Entries") // checks that the input has 3+ bytes per element
 	if n > cap(m.Entries) || m.Entries == nil {
 		m.Entries = codec.MakeOuter[AlterClientQuotasRequestEntryData](n, &slabs.alterClientQuotasRequestEntityDataList)
 	} else if n > len(m.Entries) {
@@ -290,7 +290,7 @@ func (m *AlterClientQuotasRequestEntryData) encodeClassic(e *codec.Encoder, b []
 
 // decodeClassic is for versions before 1.
 func (m *AlterClientQuotasRequestEntryData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *alterClientQuotasRequestSlabs, remaining int) int {
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Entity") // 4 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Entity") // checks that the input has 4+ bytes per element
 	if n > cap(m.Entity) || m.Entity == nil {
 		m.Entity = slabs.alterClientQuotasRequestEntityDataList.Make(n, remaining, (len(b)-i)/4)
 	}
@@ -305,7 +305,7 @@ func (m *AlterClientQuotasRequestEntryData) decodeClassic(d *codec.Decoder, b []
 		}
 	}
 
-	n, i = d.ClassicArrayLen(b, i, codec.Classic, 11, "Ops") // 11 is a lower bound on an element's size
+	n, i = d.ClassicArrayLen(b, i, codec.Classic, 11, "Ops") // checks that the input has 11+ bytes per element
 	if n > cap(m.Ops) || m.Ops == nil {
 		m.Ops = slabs.alterClientQuotasRequestOpDataList.Make(n, remaining, (len(b)-i)/11)
 	}
@@ -363,7 +363,7 @@ func (m *AlterClientQuotasRequestEntryData) encodeFlexible(e *codec.Encoder, b [
 
 // decodeFlexible is for version 1 and later.
 func (m *AlterClientQuotasRequestEntryData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *alterClientQuotasRequestSlabs, remaining int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Entity") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Entity") // checks that the input has 3+ bytes per element
 	if n > cap(m.Entity) || m.Entity == nil {
 		m.Entity = slabs.alterClientQuotasRequestEntityDataList.Make(n, remaining, (len(b)-i)/3)
 	}
@@ -379,7 +379,7 @@ func (m *AlterClientQuotasRequestEntryData) decodeFlexible(d *codec.Decoder, b [
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 11, "Ops") // 11 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 11, "Ops") // checks that the input has 11+ bytes per element
 	if n > cap(m.Ops) || m.Ops == nil {
 		m.Ops = slabs.alterClientQuotasRequestOpDataList.Make(n, remaining, (len(b)-i)/11)
 	}

@@ -205,7 +205,7 @@ func (m *AlterClientQuotasResponse) decode(d *codec.Decoder, b []byte, i int, ve
 	form := codec.FormOf(version >= 1)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ArrayLen(b, i, form, 5, "Entries") // 5 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 5, "Entries") // checks that the input has 5+ bytes per element
 	if n > cap(m.Entries) || m.Entries == nil {
 		m.Entries = codec.MakeOuter[AlterClientQuotasResponseEntryData](n, &slabs.alterClientQuotasResponseEntityDataList)
 	} else if n > len(m.Entries) {
@@ -266,7 +266,7 @@ func (m *AlterClientQuotasResponseEntryData) decodeClassic(d *codec.Decoder, b [
 
 	i = d.ClassicNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Entity") // 4 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Entity") // checks that the input has 4+ bytes per element
 	if n > cap(m.Entity) || m.Entity == nil {
 		m.Entity = slabs.alterClientQuotasResponseEntityDataList.Make(n, remaining, (len(b)-i)/4)
 	}
@@ -317,7 +317,7 @@ func (m *AlterClientQuotasResponseEntryData) decodeFlexible(d *codec.Decoder, b 
 
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Entity") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Entity") // checks that the input has 3+ bytes per element
 	if n > cap(m.Entity) || m.Entity == nil {
 		m.Entity = slabs.alterClientQuotasResponseEntityDataList.Make(n, remaining, (len(b)-i)/3)
 	}

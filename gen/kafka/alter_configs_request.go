@@ -225,7 +225,7 @@ func (m *AlterConfigsRequest) encode(e *codec.Encoder, b []byte, version int16) 
 // After an error, which d records, the offset is negative and stays so.
 func (m *AlterConfigsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterConfigsRequestSlabs) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form, 4, "Resources") // 4 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 4, "Resources") // checks that the input has 4+ bytes per element
 	if n > cap(m.Resources) || m.Resources == nil {
 		m.Resources = codec.MakeOuter[AlterConfigsRequestResource](n, &slabs.alterConfigsRequestAlterableConfigList)
 	} else if n > len(m.Resources) {
@@ -287,7 +287,7 @@ func (m *AlterConfigsRequestResource) decodeClassic(d *codec.Decoder, b []byte, 
 
 	i = d.ClassicString(b, i, &m.ResourceName, "ResourceName")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Configs") // 4 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Configs") // checks that the input has 4+ bytes per element
 	if n > cap(m.Configs) || m.Configs == nil {
 		m.Configs = slabs.alterConfigsRequestAlterableConfigList.Make(n, remaining, (len(b)-i)/4)
 	}
@@ -338,7 +338,7 @@ func (m *AlterConfigsRequestResource) decodeFlexible(d *codec.Decoder, b []byte,
 
 	i = d.CompactString(b, i, &m.ResourceName, "ResourceName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Configs") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Configs") // checks that the input has 3+ bytes per element
 	if n > cap(m.Configs) || m.Configs == nil {
 		m.Configs = slabs.alterConfigsRequestAlterableConfigList.Make(n, remaining, (len(b)-i)/3)
 	}

@@ -185,7 +185,7 @@ func (m *AlterConfigsResponse) decode(d *codec.Decoder, b []byte, i int, version
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ArrayLen(b, i, form, 6, "Responses") // 6 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 6, "Responses") // checks that the input has 6+ bytes per element
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = make([]AlterConfigsResponseResourceResponse, n)
 	}

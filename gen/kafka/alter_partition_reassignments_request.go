@@ -214,7 +214,7 @@ func (m *AlterPartitionReassignmentsRequest) decode(d *codec.Decoder, b []byte, 
 		m.AllowReplicationFactorChange = true
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[AlterPartitionReassignmentsRequestReassignableTopic](n, &slabs.alterPartitionReassignmentsRequestReassignablePartitionList)
@@ -255,7 +255,7 @@ func (m *AlterPartitionReassignmentsRequestReassignableTopic) encode(e *codec.En
 func (m *AlterPartitionReassignmentsRequestReassignableTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionReassignmentsRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Partitions") // 6 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Partitions") // checks that the input has 6+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.alterPartitionReassignmentsRequestReassignablePartitionList.Make(n, remaining, (len(b)-i)/6)
 	} else if n > len(m.Partitions) {

@@ -229,7 +229,7 @@ func (m *AlterPartitionReassignmentsResponse) decode(d *codec.Decoder, b []byte,
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Responses") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Responses") // checks that the input has 3+ bytes per element
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = codec.MakeOuter[AlterPartitionReassignmentsResponseReassignableTopicResponse](n, &slabs.alterPartitionReassignmentsResponseReassignablePartitionResponseList)
 	} else if n > len(m.Responses) {
@@ -272,7 +272,7 @@ func (m *AlterPartitionReassignmentsResponseReassignableTopicResponse) encode(e 
 func (m *AlterPartitionReassignmentsResponseReassignableTopicResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionReassignmentsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions") // 8 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions") // checks that the input has 8+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.alterPartitionReassignmentsResponseReassignablePartitionResponseList.Make(n, remaining, (len(b)-i)/8)
 	}

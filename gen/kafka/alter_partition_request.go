@@ -259,7 +259,7 @@ func (m *AlterPartitionRequest) decode(d *codec.Decoder, b []byte, i int, versio
 	m.BrokerId, i = d.Int32(b, i, "BrokerId")
 	m.BrokerEpoch, i = d.Int64(b, i, "BrokerEpoch")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[AlterPartitionRequestTopicData](n, &slabs.alterPartitionRequestPartitionDataList)
 	} else if n > len(m.Topics) {
@@ -295,7 +295,7 @@ func (m *AlterPartitionRequestTopicData) decode(d *codec.Decoder, b []byte, i in
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 14, "Partitions") // 14 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 14, "Partitions") // checks that the input has 14+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.alterPartitionRequestPartitionDataList.Make(n, remaining, (len(b)-i)/14)
 	} else if n > len(m.Partitions) {
@@ -371,7 +371,7 @@ func (m *AlterPartitionRequestPartitionData) decode(d *codec.Decoder, b []byte, 
 	} else {
 		m.NewIsr = nil
 
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 13, "NewIsrWithEpochs") // 13 is a lower bound on an element's size
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 13, "NewIsrWithEpochs") // checks that the input has 13+ bytes per element
 		if n > cap(m.NewIsrWithEpochs) || m.NewIsrWithEpochs == nil {
 			m.NewIsrWithEpochs = slabs.alterPartitionRequestBrokerStateList.Make(n, remaining, (len(b)-i)/13)
 		}

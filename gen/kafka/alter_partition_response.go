@@ -198,7 +198,7 @@ func (m *AlterPartitionResponse) decode(d *codec.Decoder, b []byte, i int, versi
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[AlterPartitionResponseTopicData](n, &slabs.alterPartitionResponsePartitionDataList)
 	} else if n > len(m.Topics) {
@@ -251,7 +251,7 @@ func (m *AlterPartitionResponseTopicData) decode(d *codec.Decoder, b []byte, i i
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "Partitions") // 21 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "Partitions") // checks that the input has 21+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.alterPartitionResponsePartitionDataList.Make(n, remaining, (len(b)-i)/21)
 	} else if n > len(m.Partitions) {

@@ -210,7 +210,7 @@ func (m *AlterReplicaLogDirsRequest) encode(e *codec.Encoder, b []byte, version 
 // After an error, which d records, the offset is negative and stays so.
 func (m *AlterReplicaLogDirsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterReplicaLogDirsRequestSlabs) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form, 3, "Dirs") // 3 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 3, "Dirs") // checks that the input has 3+ bytes per element
 	if n > cap(m.Dirs) || m.Dirs == nil {
 		m.Dirs = codec.MakeOuter[AlterReplicaLogDirsRequestAlterReplicaLogDir](n, &slabs.alterReplicaLogDirsRequestAlterReplicaLogDirTopicList)
 	} else if n > len(m.Dirs) {
@@ -264,7 +264,7 @@ func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) encodeClassic(e *codec.En
 func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *alterReplicaLogDirsRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Path, "Path")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics") // 6 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics") // checks that the input has 6+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = slabs.alterReplicaLogDirsRequestAlterReplicaLogDirTopicList.Make(n, remaining, (len(b)-i)/6)
 	} else if n > len(m.Topics) {
@@ -311,7 +311,7 @@ func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) encodeFlexible(e *codec.E
 func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *alterReplicaLogDirsRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Path, "Path")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = slabs.alterReplicaLogDirsRequestAlterReplicaLogDirTopicList.Make(n, remaining, (len(b)-i)/3)
 	} else if n > len(m.Topics) {

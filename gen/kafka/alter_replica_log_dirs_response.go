@@ -191,7 +191,7 @@ func (m *AlterReplicaLogDirsResponse) decode(d *codec.Decoder, b []byte, i int, 
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ArrayLen(b, i, form, 3, "Results") // 3 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 3, "Results") // checks that the input has 3+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = codec.MakeOuter[AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult](n, &slabs.alterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList)
@@ -246,7 +246,7 @@ func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) encodeClassic
 func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *alterReplicaLogDirsResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Partitions") // 6 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Partitions") // checks that the input has 6+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.alterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList.Make(n, remaining, (len(b)-i)/6)
 	}
@@ -297,7 +297,7 @@ func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) encodeFlexibl
 func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *alterReplicaLogDirsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Partitions") // 7 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Partitions") // checks that the input has 7+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.alterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList.Make(n, remaining, (len(b)-i)/7)
 	}

@@ -184,7 +184,7 @@ func (m *AlterShareGroupOffsetsRequest) encode(e *codec.Encoder, b []byte, versi
 func (m *AlterShareGroupOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterShareGroupOffsetsRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[AlterShareGroupOffsetsRequestTopic](n, &slabs.alterShareGroupOffsetsRequestPartitionList)
@@ -228,7 +228,7 @@ func (m *AlterShareGroupOffsetsRequestTopic) encode(e *codec.Encoder, b []byte, 
 func (m *AlterShareGroupOffsetsRequestTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterShareGroupOffsetsRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "Partitions") // 13 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "Partitions") // checks that the input has 13+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.alterShareGroupOffsetsRequestPartitionList.Make(n, remaining, (len(b)-i)/13)
 	}

@@ -214,7 +214,7 @@ func (m *AlterShareGroupOffsetsResponse) decode(d *codec.Decoder, b []byte, i in
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "Responses") // 19 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "Responses") // checks that the input has 19+ bytes per element
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = codec.MakeOuter[AlterShareGroupOffsetsResponseTopic](n, &slabs.alterShareGroupOffsetsResponsePartitionList)
 	} else if n > len(m.Responses) {
@@ -264,7 +264,7 @@ func (m *AlterShareGroupOffsetsResponseTopic) decode(d *codec.Decoder, b []byte,
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions") // 8 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions") // checks that the input has 8+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.alterShareGroupOffsetsResponsePartitionList.Make(n, remaining, (len(b)-i)/8)
 	}

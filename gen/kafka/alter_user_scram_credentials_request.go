@@ -215,7 +215,7 @@ func (m *AlterUserScramCredentialsRequest) encode(e *codec.Encoder, b []byte, ve
 // decode starts at b[i], reuses the memory of m, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AlterUserScramCredentialsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Deletions") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Deletions") // checks that the input has 3+ bytes per element
 	if n > cap(m.Deletions) || m.Deletions == nil {
 		m.Deletions = make([]AlterUserScramCredentialsRequestScramCredentialDeletion, n)
 	}
@@ -237,7 +237,7 @@ func (m *AlterUserScramCredentialsRequest) decode(d *codec.Decoder, b []byte, i 
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "Upsertions") // 9 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "Upsertions") // checks that the input has 9+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Upsertions) || m.Upsertions == nil {
 		m.Upsertions = make([]AlterUserScramCredentialsRequestScramCredentialUpsertion, n)

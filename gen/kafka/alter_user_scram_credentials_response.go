@@ -151,7 +151,7 @@ func (m *AlterUserScramCredentialsResponse) encode(e *codec.Encoder, b []byte, v
 func (m *AlterUserScramCredentialsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Results") // 5 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Results") // checks that the input has 5+ bytes per element
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = make([]AlterUserScramCredentialsResponseResult, n)
 	}

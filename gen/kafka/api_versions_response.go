@@ -411,7 +411,7 @@ func (m *ApiVersionsResponse) decode(d *codec.Decoder, b []byte, i int, version 
 	form := codec.FormOf(version >= 3)
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
-	n, i := d.ArrayLen(b, i, form, 6, "ApiKeys") // 6 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 6, "ApiKeys") // checks that the input has 6+ bytes per element
 	if n > cap(m.ApiKeys) || m.ApiKeys == nil {
 		m.ApiKeys = make([]ApiVersionsResponseApiVersion, n)
 	}
@@ -488,7 +488,7 @@ func (m *ApiVersionsResponse) decodeTags(d *codec.Decoder, b []byte, i int, vers
 		switch t.Number {
 		case 0:
 			found[0], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 6, "SupportedFeatures") // 6 is a lower bound on an element's size
+			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 6, "SupportedFeatures") // checks that the input has 6+ bytes per element
 			if n > cap(m.SupportedFeatures) || m.SupportedFeatures == nil {
 				m.SupportedFeatures = make([]ApiVersionsResponseSupportedFeatureKey, n)
 			}
@@ -505,7 +505,7 @@ func (m *ApiVersionsResponse) decodeTags(d *codec.Decoder, b []byte, i int, vers
 			t.Done(i, "FinalizedFeaturesEpoch")
 		case 2:
 			found[2], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 6, "FinalizedFeatures") // 6 is a lower bound on an element's size
+			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 6, "FinalizedFeatures") // checks that the input has 6+ bytes per element
 			if n > cap(m.FinalizedFeatures) || m.FinalizedFeatures == nil {
 				m.FinalizedFeatures = make([]ApiVersionsResponseFinalizedFeatureKey, n)
 			}

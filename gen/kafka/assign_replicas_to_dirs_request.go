@@ -215,7 +215,7 @@ func (m *AssignReplicasToDirsRequest) decode(d *codec.Decoder, b []byte, i int, 
 	m.BrokerId, i = d.Int32(b, i, "BrokerId")
 	m.BrokerEpoch, i = d.Int64(b, i, "BrokerEpoch")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Directories") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Directories") // checks that the input has 18+ bytes per element
 	if n > cap(m.Directories) || m.Directories == nil {
 		m.Directories = codec.MakeOuter[AssignReplicasToDirsRequestDirectoryData](n, &slabs.assignReplicasToDirsRequestTopicDataList)
 	} else if n > len(m.Directories) {
@@ -251,7 +251,7 @@ func (m *AssignReplicasToDirsRequestDirectoryData) decode(d *codec.Decoder, b []
 	m.Id = kwire.UUID(b[i:])
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = slabs.assignReplicasToDirsRequestTopicDataList.Make(n, remaining, (len(b)-i)/18)
 	} else if n > len(m.Topics) {
@@ -292,7 +292,7 @@ func (m *AssignReplicasToDirsRequestTopicData) decode(d *codec.Decoder, b []byte
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Partitions") // 5 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Partitions") // checks that the input has 5+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.assignReplicasToDirsRequestPartitionDataList.Make(n, remaining, (len(b)-i)/5)
 	}

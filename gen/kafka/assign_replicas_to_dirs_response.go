@@ -202,7 +202,7 @@ func (m *AssignReplicasToDirsResponse) decode(d *codec.Decoder, b []byte, i int,
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Directories") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Directories") // checks that the input has 18+ bytes per element
 	if n > cap(m.Directories) || m.Directories == nil {
 		m.Directories = codec.MakeOuter[AssignReplicasToDirsResponseDirectoryData](n, &slabs.assignReplicasToDirsResponseTopicDataList)
 	} else if n > len(m.Directories) {
@@ -238,7 +238,7 @@ func (m *AssignReplicasToDirsResponseDirectoryData) decode(d *codec.Decoder, b [
 	m.Id = kwire.UUID(b[i:])
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = slabs.assignReplicasToDirsResponseTopicDataList.Make(n, remaining, (len(b)-i)/18)
 	} else if n > len(m.Topics) {
@@ -283,7 +283,7 @@ func (m *AssignReplicasToDirsResponseTopicData) decode(d *codec.Decoder, b []byt
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Partitions") // 7 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Partitions") // checks that the input has 7+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.assignReplicasToDirsResponsePartitionDataList.Make(n, remaining, (len(b)-i)/7)
 	}

@@ -298,7 +298,7 @@ func (m *BeginQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, vers
 		m.VoterId = -1
 	}
 
-	n, i := d.ArrayLen(b, i, form, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 3, "Topics") // checks that the input has 3+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[BeginQuorumEpochRequestTopicData](n, &slabs.beginQuorumEpochRequestPartitionDataList)
 	} else if n > len(m.Topics) {
@@ -320,7 +320,7 @@ func (m *BeginQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, vers
 	}
 
 	if version >= 1 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "LeaderEndpoints") // 5 is a lower bound on an element's size
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "LeaderEndpoints") // checks that the input has 5+ bytes per element
 		if n > cap(m.LeaderEndpoints) || m.LeaderEndpoints == nil {
 			m.LeaderEndpoints = make([]BeginQuorumEpochRequestLeaderEndpoint, n)
 		}
@@ -380,7 +380,7 @@ func (m *BeginQuorumEpochRequestTopicData) encodeClassic(e *codec.Encoder, b []b
 func (m *BeginQuorumEpochRequestTopicData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *beginQuorumEpochRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 12, "Partitions") // 12 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 12, "Partitions") // checks that the input has 12+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.beginQuorumEpochRequestPartitionDataList.Make(n, remaining, (len(b)-i)/12)
 	}
@@ -435,7 +435,7 @@ func (m *BeginQuorumEpochRequestTopicData) encodeFlexible(e *codec.Encoder, b []
 func (m *BeginQuorumEpochRequestTopicData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *beginQuorumEpochRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 29, "Partitions") // 29 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 29, "Partitions") // checks that the input has 29+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.beginQuorumEpochRequestPartitionDataList.Make(n, remaining, (len(b)-i)/29)
 	}

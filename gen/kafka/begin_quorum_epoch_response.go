@@ -274,7 +274,7 @@ func (m *BeginQuorumEpochResponse) decode(d *codec.Decoder, b []byte, i int, ver
 	form := codec.FormOf(version >= 1)
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
-	n, i := d.ArrayLen(b, i, form, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 3, "Topics") // checks that the input has 3+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[BeginQuorumEpochResponseTopicData](n, &slabs.beginQuorumEpochResponsePartitionDataList)
 	} else if n > len(m.Topics) {
@@ -322,7 +322,7 @@ func (m *BeginQuorumEpochResponse) decodeTags(d *codec.Decoder, b []byte, i int,
 		switch t.Number {
 		case 0:
 			found[0], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 8, "NodeEndpoints") // 8 is a lower bound on an element's size
+			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 8, "NodeEndpoints") // checks that the input has 8+ bytes per element
 			d.ExpectTopics(n)
 			if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
 				m.NodeEndpoints = make([]BeginQuorumEpochResponseNodeEndpoint, n)
@@ -377,7 +377,7 @@ func (m *BeginQuorumEpochResponseTopicData) encodeClassic(e *codec.Encoder, b []
 func (m *BeginQuorumEpochResponseTopicData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *beginQuorumEpochResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Partitions") // 14 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Partitions") // checks that the input has 14+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.beginQuorumEpochResponsePartitionDataList.Make(n, remaining, (len(b)-i)/14)
 	}
@@ -432,7 +432,7 @@ func (m *BeginQuorumEpochResponseTopicData) encodeFlexible(e *codec.Encoder, b [
 func (m *BeginQuorumEpochResponseTopicData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *beginQuorumEpochResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 15, "Partitions") // 15 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 15, "Partitions") // checks that the input has 15+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.beginQuorumEpochResponsePartitionDataList.Make(n, remaining, (len(b)-i)/15)
 	}

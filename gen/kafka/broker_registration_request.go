@@ -305,7 +305,7 @@ func (m *BrokerRegistrationRequest) decode(d *codec.Decoder, b []byte, i int, ve
 	i = d.CompactString(b, i, &m.ClusterId, "ClusterId")
 	m.IncarnationId, i = d.UUID(b, i, "IncarnationId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Listeners") // 7 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Listeners") // checks that the input has 7+ bytes per element
 	if n > cap(m.Listeners) || m.Listeners == nil {
 		m.Listeners = make([]BrokerRegistrationRequestListener, n)
 	}
@@ -330,7 +330,7 @@ func (m *BrokerRegistrationRequest) decode(d *codec.Decoder, b []byte, i int, ve
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Features") // 6 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Features") // checks that the input has 6+ bytes per element
 	if n > cap(m.Features) || m.Features == nil {
 		m.Features = make([]BrokerRegistrationRequestFeature, n)
 	}

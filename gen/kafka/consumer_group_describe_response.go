@@ -336,7 +336,7 @@ func (m *ConsumerGroupDescribeResponse) encode(e *codec.Encoder, b []byte, versi
 func (m *ConsumerGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupDescribeResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups") // 20 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups") // checks that the input has 20+ bytes per element
 	if n > cap(m.Groups) || m.Groups == nil {
 		m.Groups = codec.MakeOuter[ConsumerGroupDescribeResponseDescribedGroup](n, &slabs.consumerGroupDescribeResponseMemberList)
 	} else if n > len(m.Groups) {
@@ -400,7 +400,7 @@ func (m *ConsumerGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b
 
 	i = d.CompactString(b, i, &m.AssignorName, "AssignorName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 16, "Members") // 16 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 16, "Members") // checks that the input has 16+ bytes per element
 	if n > cap(m.Members) || m.Members == nil {
 		m.Members = slabs.consumerGroupDescribeResponseMemberList.Make(n, remaining, (len(b)-i)/16)
 	} else if n > len(m.Members) {
@@ -496,7 +496,7 @@ func (m *ConsumerGroupDescribeResponseAssignment) encode(e *codec.Encoder, b []b
 }
 
 func (m *ConsumerGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupDescribeResponseSlabs, remaining int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "TopicPartitions") // 19 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "TopicPartitions") // checks that the input has 19+ bytes per element
 	if n > cap(m.TopicPartitions) || m.TopicPartitions == nil {
 		m.TopicPartitions = slabs.consumerGroupDescribeResponseTopicPartitionsList.Make(n, remaining, (len(b)-i)/19)
 	} else if n > len(m.TopicPartitions) {

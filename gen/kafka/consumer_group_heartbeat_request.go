@@ -248,7 +248,7 @@ func (m *ConsumerGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int
 	}
 	i = d.CompactNullString(b, i, &m.ServerAssignor, "ServerAssignor")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 18, "TopicPartitions") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 18, "TopicPartitions") // checks that the input has 18+ bytes per element
 	if n < 0 {
 		m.TopicPartitions = nil
 	} else {

@@ -252,7 +252,7 @@ func (m *ConsumerGroupHeartbeatResponseAssignment) encode(e *codec.Encoder, b []
 }
 
 func (m *ConsumerGroupHeartbeatResponseAssignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupHeartbeatResponseSlabs, remaining int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "TopicPartitions") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "TopicPartitions") // checks that the input has 18+ bytes per element
 	if n > cap(m.TopicPartitions) || m.TopicPartitions == nil {
 		m.TopicPartitions = slabs.consumerGroupHeartbeatResponseTopicPartitionsList.Make(n, remaining, (len(b)-i)/18)
 	} else if n > len(m.TopicPartitions) {

@@ -163,7 +163,7 @@ func (m *ConsumerProtocolAssignment) encode(e *codec.Encoder, b []byte, version 
 // decode starts at b[i], reuses the memory of m, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerProtocolAssignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerProtocolAssignmentSlabs) int {
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "AssignedPartitions") // 6 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "AssignedPartitions") // checks that the input has 6+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.AssignedPartitions) || m.AssignedPartitions == nil {
 		m.AssignedPartitions = make([]ConsumerProtocolAssignmentTopicPartition, n)

@@ -219,7 +219,7 @@ func (m *ConsumerProtocolSubscription) decode(d *codec.Decoder, b []byte, i int,
 	i = d.ClassicBytes(b, i, codec.Classic|codec.Nullable, &m.UserData, "UserData")
 
 	if version >= 1 {
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 6, "OwnedPartitions") // 6 is a lower bound on an element's size
+		n, i = d.ClassicArrayLen(b, i, codec.Classic, 6, "OwnedPartitions") // checks that the input has 6+ bytes per element
 		if n > cap(m.OwnedPartitions) || m.OwnedPartitions == nil {
 			m.OwnedPartitions = make([]ConsumerProtocolSubscriptionTopicPartition, n)
 		} else if n > len(m.OwnedPartitions) {

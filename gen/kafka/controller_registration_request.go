@@ -247,7 +247,7 @@ func (m *ControllerRegistrationRequest) decode(d *codec.Decoder, b []byte, i int
 	m.IncarnationId, i = d.UUID(b, i, "IncarnationId")
 	m.ZkMigrationReady, i = d.Bool(b, i, "ZkMigrationReady")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Listeners") // 7 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Listeners") // checks that the input has 7+ bytes per element
 	if n > cap(m.Listeners) || m.Listeners == nil {
 		m.Listeners = make([]ControllerRegistrationRequestListener, n)
 	}
@@ -272,7 +272,7 @@ func (m *ControllerRegistrationRequest) decode(d *codec.Decoder, b []byte, i int
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Features") // 6 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Features") // checks that the input has 6+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Features) || m.Features == nil {
 		m.Features = make([]ControllerRegistrationRequestFeature, n)

@@ -224,7 +224,7 @@ func (m *CreateAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []
 // After an error, which d records, the offset is negative and stays so.
 func (m *CreateAclsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form, 8, "Creations") // 8 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 8, "Creations") // checks that the input has 8+ bytes per element
 	if n > cap(m.Creations) || m.Creations == nil {
 		m.Creations = make([]CreateAclsRequestAclCreation, n)
 	}

@@ -175,7 +175,7 @@ func (m *CreateAclsResponse) decode(d *codec.Decoder, b []byte, i int, version i
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ArrayLen(b, i, form, 4, "Results") // 4 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 4, "Results") // checks that the input has 4+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = make([]CreateAclsResponseAclCreationResult, n)

@@ -226,7 +226,7 @@ func (m *CreateDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i int,
 		m.OwnerPrincipalName = kwire.StringOf("")
 	}
 
-	n, i := d.ArrayLen(b, i, form, 3, "Renewers") // 3 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 3, "Renewers") // checks that the input has 3+ bytes per element
 	if n > cap(m.Renewers) || m.Renewers == nil {
 		m.Renewers = make([]CreateDelegationTokenRequestCreatableRenewers, n)
 	}

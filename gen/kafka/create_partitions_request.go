@@ -230,7 +230,7 @@ func (m *CreatePartitionsRequest) encode(e *codec.Encoder, b []byte, version int
 // After an error, which d records, the offset is negative and stays so.
 func (m *CreatePartitionsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *createPartitionsRequestSlabs) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form, 7, "Topics") // 7 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 7, "Topics") // checks that the input has 7+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[CreatePartitionsRequestTopic](n, &slabs.createPartitionsRequestAssignmentList)
@@ -290,7 +290,7 @@ func (m *CreatePartitionsRequestTopic) decodeClassic(d *codec.Decoder, b []byte,
 	m.Count = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic|codec.Nullable, 4, "Assignments") // 4 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic|codec.Nullable, 4, "Assignments") // checks that the input has 4+ bytes per element
 	if n < 0 {
 		m.Assignments = nil
 	} else {
@@ -347,7 +347,7 @@ func (m *CreatePartitionsRequestTopic) decodeFlexible(d *codec.Decoder, b []byte
 	m.Count = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 2, "Assignments") // 2 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 2, "Assignments") // checks that the input has 2+ bytes per element
 	if n < 0 {
 		m.Assignments = nil
 	} else {

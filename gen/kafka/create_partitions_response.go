@@ -172,7 +172,7 @@ func (m *CreatePartitionsResponse) decode(d *codec.Decoder, b []byte, i int, ver
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ArrayLen(b, i, form, 5, "Results") // 5 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 5, "Results") // checks that the input has 5+ bytes per element
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = make([]CreatePartitionsResponseTopicResult, n)
 	}

@@ -316,7 +316,7 @@ func (m *CreateTopicsRequest) encode(e *codec.Encoder, b []byte, version int16) 
 // After an error, which d records, the offset is negative and stays so.
 func (m *CreateTopicsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsRequestSlabs) int {
 	form := codec.FormOf(version >= 5)
-	n, i := d.ArrayLen(b, i, form, 10, "Topics") // 10 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 10, "Topics") // checks that the input has 10+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[CreateTopicsRequestCreatableTopic](n, &slabs.createTopicsRequestCreatableReplicaAssignmentList)
 	} else if n > len(m.Topics) {
@@ -395,7 +395,7 @@ func (m *CreateTopicsRequestCreatableTopic) decodeClassic(d *codec.Decoder, b []
 	m.ReplicationFactor = int16(binary.BigEndian.Uint16(p[4:]))
 	i += 6
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 8, "Assignments") // 8 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 8, "Assignments") // checks that the input has 8+ bytes per element
 	if n > cap(m.Assignments) || m.Assignments == nil {
 		m.Assignments = slabs.createTopicsRequestCreatableReplicaAssignmentList.Make(n, remaining, (len(b)-i)/8)
 	} else if n > len(m.Assignments) {
@@ -418,7 +418,7 @@ func (m *CreateTopicsRequestCreatableTopic) decodeClassic(d *codec.Decoder, b []
 		}
 	}
 
-	n, i = d.ClassicArrayLen(b, i, codec.Classic, 4, "Configs") // 4 is a lower bound on an element's size
+	n, i = d.ClassicArrayLen(b, i, codec.Classic, 4, "Configs") // checks that the input has 4+ bytes per element
 	if n > cap(m.Configs) || m.Configs == nil {
 		m.Configs = slabs.createTopicsRequestCreatableTopicConfigList.Make(n, remaining, (len(b)-i)/4)
 	}
@@ -487,7 +487,7 @@ func (m *CreateTopicsRequestCreatableTopic) decodeFlexible(d *codec.Decoder, b [
 	m.ReplicationFactor = int16(binary.BigEndian.Uint16(p[4:]))
 	i += 6
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Assignments") // 6 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Assignments") // checks that the input has 6+ bytes per element
 	if n > cap(m.Assignments) || m.Assignments == nil {
 		m.Assignments = slabs.createTopicsRequestCreatableReplicaAssignmentList.Make(n, remaining, (len(b)-i)/6)
 	} else if n > len(m.Assignments) {
@@ -511,7 +511,7 @@ func (m *CreateTopicsRequestCreatableTopic) decodeFlexible(d *codec.Decoder, b [
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "Configs") // 3 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "Configs") // checks that the input has 3+ bytes per element
 	if n > cap(m.Configs) || m.Configs == nil {
 		m.Configs = slabs.createTopicsRequestCreatableTopicConfigList.Make(n, remaining, (len(b)-i)/3)
 	}

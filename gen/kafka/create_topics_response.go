@@ -301,7 +301,7 @@ func (m *CreateTopicsResponse) decode(d *codec.Decoder, b []byte, i int, version
 	form := codec.FormOf(version >= 5)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ArrayLen(b, i, form, 6, "Topics") // 6 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 6, "Topics") // checks that the input has 6+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[CreateTopicsResponseCreatableTopicResult](n, &slabs.createTopicsResponseCreatableTopicConfigsList)
 	} else if n > len(m.Topics) {
@@ -446,7 +446,7 @@ func (m *CreateTopicsResponseCreatableTopicResult) decodeFlexible(d *codec.Decod
 	m.ReplicationFactor = int16(binary.BigEndian.Uint16(p[4:]))
 	i += 6
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 6, "Configs") // 6 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 6, "Configs") // checks that the input has 6+ bytes per element
 	if n < 0 {
 		m.Configs = nil
 	} else {

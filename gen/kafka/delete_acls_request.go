@@ -250,7 +250,7 @@ func (m *DeleteAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []
 // After an error, which d records, the offset is negative and stays so.
 func (m *DeleteAclsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form, 8, "Filters") // 8 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 8, "Filters") // checks that the input has 8+ bytes per element
 	if n > cap(m.Filters) || m.Filters == nil {
 		m.Filters = make([]DeleteAclsRequestFilter, n)
 	}

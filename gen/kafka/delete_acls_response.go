@@ -258,7 +258,7 @@ func (m *DeleteAclsResponse) decode(d *codec.Decoder, b []byte, i int, version i
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ArrayLen(b, i, form, 5, "FilterResults") // 5 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 5, "FilterResults") // checks that the input has 5+ bytes per element
 	if n > cap(m.FilterResults) || m.FilterResults == nil {
 		m.FilterResults = codec.MakeOuter[DeleteAclsResponseFilterResult](n, &slabs.deleteAclsResponseMatchingAclList)
 	} else if n > len(m.FilterResults) {
@@ -330,7 +330,7 @@ func (m *DeleteAclsResponseFilterResult) decodeClassic(d *codec.Decoder, b []byt
 
 	i = d.ClassicNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "MatchingAcls") // 14 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "MatchingAcls") // checks that the input has 14+ bytes per element
 	if n > cap(m.MatchingAcls) || m.MatchingAcls == nil {
 		m.MatchingAcls = slabs.deleteAclsResponseMatchingAclList.Make(n, remaining, (len(b)-i)/14)
 	}
@@ -420,7 +420,7 @@ func (m *DeleteAclsResponseFilterResult) decodeFlexible(d *codec.Decoder, b []by
 
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 11, "MatchingAcls") // 11 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 11, "MatchingAcls") // checks that the input has 11+ bytes per element
 	if n > cap(m.MatchingAcls) || m.MatchingAcls == nil {
 		m.MatchingAcls = slabs.deleteAclsResponseMatchingAclList.Make(n, remaining, (len(b)-i)/11)
 	}

@@ -188,7 +188,7 @@ func (m *DeleteGroupsResponse) decode(d *codec.Decoder, b []byte, i int, version
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ArrayLen(b, i, form, 4, "Results") // 4 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 4, "Results") // checks that the input has 4+ bytes per element
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = make([]DeleteGroupsResponseDeletableGroupResult, n)
 	}

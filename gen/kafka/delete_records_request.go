@@ -186,7 +186,7 @@ func (m *DeleteRecordsRequest) encode(e *codec.Encoder, b []byte, version int16)
 // After an error, which d records, the offset is negative and stays so.
 func (m *DeleteRecordsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteRecordsRequestSlabs) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 3, "Topics") // checks that the input has 3+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[DeleteRecordsRequestTopic](n, &slabs.deleteRecordsRequestPartitionList)
@@ -242,7 +242,7 @@ func (m *DeleteRecordsRequestTopic) encodeClassic(e *codec.Encoder, b []byte, ve
 func (m *DeleteRecordsRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteRecordsRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 12, "Partitions") // 12 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 12, "Partitions") // checks that the input has 12+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.deleteRecordsRequestPartitionList.Make(n, remaining, (len(b)-i)/12)
 	}
@@ -293,7 +293,7 @@ func (m *DeleteRecordsRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, v
 func (m *DeleteRecordsRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteRecordsRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "Partitions") // 13 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "Partitions") // checks that the input has 13+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.deleteRecordsRequestPartitionList.Make(n, remaining, (len(b)-i)/13)
 	}

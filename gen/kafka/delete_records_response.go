@@ -214,7 +214,7 @@ func (m *DeleteRecordsResponse) decode(d *codec.Decoder, b []byte, i int, versio
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ArrayLen(b, i, form, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 3, "Topics") // checks that the input has 3+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[DeleteRecordsResponseTopicResult](n, &slabs.deleteRecordsResponsePartitionResultList)
@@ -270,7 +270,7 @@ func (m *DeleteRecordsResponseTopicResult) encodeClassic(e *codec.Encoder, b []b
 func (m *DeleteRecordsResponseTopicResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteRecordsResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Partitions") // 14 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Partitions") // checks that the input has 14+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.deleteRecordsResponsePartitionResultList.Make(n, remaining, (len(b)-i)/14)
 	}
@@ -323,7 +323,7 @@ func (m *DeleteRecordsResponseTopicResult) encodeFlexible(e *codec.Encoder, b []
 func (m *DeleteRecordsResponseTopicResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteRecordsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 15, "Partitions") // 15 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 15, "Partitions") // checks that the input has 15+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.deleteRecordsResponsePartitionResultList.Make(n, remaining, (len(b)-i)/15)
 	}

@@ -135,7 +135,7 @@ func (m *DeleteShareGroupOffsetsRequest) encode(e *codec.Encoder, b []byte, vers
 func (m *DeleteShareGroupOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 2, "Topics") // 2 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 2, "Topics") // checks that the input has 2+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]DeleteShareGroupOffsetsRequestTopic, n)

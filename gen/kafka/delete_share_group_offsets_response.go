@@ -178,7 +178,7 @@ func (m *DeleteShareGroupOffsetsResponse) decode(d *codec.Decoder, b []byte, i i
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "Responses") // 21 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "Responses") // checks that the input has 21+ bytes per element
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = make([]DeleteShareGroupOffsetsResponseTopic, n)
 	}

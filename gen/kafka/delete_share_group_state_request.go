@@ -170,7 +170,7 @@ func (m *DeleteShareGroupStateRequest) encode(e *codec.Encoder, b []byte, versio
 func (m *DeleteShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteShareGroupStateRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[DeleteShareGroupStateRequestDeleteStateData](n, &slabs.deleteShareGroupStateRequestPartitionDataList)
 	} else if n > len(m.Topics) {
@@ -210,7 +210,7 @@ func (m *DeleteShareGroupStateRequestDeleteStateData) decode(d *codec.Decoder, b
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Partitions") // 5 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Partitions") // checks that the input has 5+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.deleteShareGroupStateRequestPartitionDataList.Make(n, remaining, (len(b)-i)/5)
 	}

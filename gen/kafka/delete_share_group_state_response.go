@@ -168,7 +168,7 @@ func (m *DeleteShareGroupStateResponse) encode(e *codec.Encoder, b []byte, versi
 // decode starts at b[i], reuses the memory of m, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DeleteShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteShareGroupStateResponseSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results") // checks that the input has 18+ bytes per element
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = codec.MakeOuter[DeleteShareGroupStateResponseDeleteStateResult](n, &slabs.deleteShareGroupStateResponsePartitionResultList)
 	} else if n > len(m.Results) {
@@ -212,7 +212,7 @@ func (m *DeleteShareGroupStateResponseDeleteStateResult) decode(d *codec.Decoder
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions") // 8 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions") // checks that the input has 8+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.deleteShareGroupStateResponsePartitionResultList.Make(n, remaining, (len(b)-i)/8)
 	}

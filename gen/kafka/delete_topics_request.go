@@ -185,7 +185,7 @@ func (m *DeleteTopicsRequest) decode(d *codec.Decoder, b []byte, i int, version 
 	form := codec.FormOf(version >= 4)
 	var n int
 	if version >= 6 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
 		d.ExpectTopics(n)
 		if n > cap(m.Topics) || m.Topics == nil {
 			m.Topics = make([]DeleteTopicsRequestDeleteTopicState, n)

@@ -224,7 +224,7 @@ func (m *DeleteTopicsResponse) decode(d *codec.Decoder, b []byte, i int, version
 	form := codec.FormOf(version >= 4)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ArrayLen(b, i, form, 4, "Responses") // 4 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 4, "Responses") // checks that the input has 4+ bytes per element
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = make([]DeleteTopicsResponseDeletableTopicResult, n)
 	}

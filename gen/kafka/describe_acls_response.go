@@ -267,7 +267,7 @@ func (m *DescribeAclsResponse) decode(d *codec.Decoder, b []byte, i int, version
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.NullString(b, i, form, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.ArrayLen(b, i, form, 5, "Resources") // 5 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 5, "Resources") // checks that the input has 5+ bytes per element
 	if n > cap(m.Resources) || m.Resources == nil {
 		m.Resources = codec.MakeOuter[DescribeAclsResponseResource](n, &slabs.describeAclsResponseAclDescriptionList)
 	} else if n > len(m.Resources) {
@@ -341,7 +341,7 @@ func (m *DescribeAclsResponseResource) decodeClassic(d *codec.Decoder, b []byte,
 	m.PatternType = int8(b[i])
 	i++
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Acls") // 6 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Acls") // checks that the input has 6+ bytes per element
 	if n > cap(m.Acls) || m.Acls == nil {
 		m.Acls = slabs.describeAclsResponseAclDescriptionList.Make(n, remaining, (len(b)-i)/6)
 	}
@@ -411,7 +411,7 @@ func (m *DescribeAclsResponseResource) decodeFlexible(d *codec.Decoder, b []byte
 	m.PatternType = int8(b[i])
 	i++
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Acls") // 5 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Acls") // checks that the input has 5+ bytes per element
 	if n > cap(m.Acls) || m.Acls == nil {
 		m.Acls = slabs.describeAclsResponseAclDescriptionList.Make(n, remaining, (len(b)-i)/5)
 	}

@@ -185,7 +185,7 @@ func (m *DescribeClientQuotasRequest) encode(e *codec.Encoder, b []byte, version
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeClientQuotasRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 1)
-	n, i := d.ArrayLen(b, i, form, 4, "Components") // 4 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 4, "Components") // checks that the input has 4+ bytes per element
 	if n > cap(m.Components) || m.Components == nil {
 		m.Components = make([]DescribeClientQuotasRequestComponentData, n)
 	}

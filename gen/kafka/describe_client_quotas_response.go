@@ -270,7 +270,7 @@ func (m *DescribeClientQuotasResponse) decode(d *codec.Decoder, b []byte, i int,
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.NullString(b, i, form, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "Entries") // 3 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "Entries") // checks that the input has 3+ bytes per element
 	if n < 0 {
 		m.Entries = nil
 	} else {
@@ -334,7 +334,7 @@ func (m *DescribeClientQuotasResponseEntryData) encodeClassic(e *codec.Encoder, 
 
 // decodeClassic is for versions before 1.
 func (m *DescribeClientQuotasResponseEntryData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeClientQuotasResponseSlabs, remaining int) int {
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Entity") // 4 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Entity") // checks that the input has 4+ bytes per element
 	if n > cap(m.Entity) || m.Entity == nil {
 		m.Entity = slabs.describeClientQuotasResponseEntityDataList.Make(n, remaining, (len(b)-i)/4)
 	}
@@ -349,7 +349,7 @@ func (m *DescribeClientQuotasResponseEntryData) decodeClassic(d *codec.Decoder, 
 		}
 	}
 
-	n, i = d.ClassicArrayLen(b, i, codec.Classic, 10, "Values") // 10 is a lower bound on an element's size
+	n, i = d.ClassicArrayLen(b, i, codec.Classic, 10, "Values") // checks that the input has 10+ bytes per element
 	if n > cap(m.Values) || m.Values == nil {
 		m.Values = slabs.describeClientQuotasResponseValueDataList.Make(n, remaining, (len(b)-i)/10)
 	}
@@ -400,7 +400,7 @@ func (m *DescribeClientQuotasResponseEntryData) encodeFlexible(e *codec.Encoder,
 
 // decodeFlexible is for version 1 and later.
 func (m *DescribeClientQuotasResponseEntryData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeClientQuotasResponseSlabs, remaining int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Entity") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Entity") // checks that the input has 3+ bytes per element
 	if n > cap(m.Entity) || m.Entity == nil {
 		m.Entity = slabs.describeClientQuotasResponseEntityDataList.Make(n, remaining, (len(b)-i)/3)
 	}
@@ -416,7 +416,7 @@ func (m *DescribeClientQuotasResponseEntryData) decodeFlexible(d *codec.Decoder,
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 10, "Values") // 10 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 10, "Values") // checks that the input has 10+ bytes per element
 	if n > cap(m.Values) || m.Values == nil {
 		m.Values = slabs.describeClientQuotasResponseValueDataList.Make(n, remaining, (len(b)-i)/10)
 	}

@@ -248,7 +248,7 @@ func (m *DescribeClusterResponse) decode(d *codec.Decoder, b []byte, i int, vers
 	i = d.CompactString(b, i, &m.ClusterId, "ClusterId")
 	m.ControllerId, i = d.Int32(b, i, "ControllerId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 11, "Brokers") // 11 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 11, "Brokers") // checks that the input has 11+ bytes per element
 	if n > cap(m.Brokers) || m.Brokers == nil {
 		m.Brokers = make([]DescribeClusterResponseBroker, n)
 	}

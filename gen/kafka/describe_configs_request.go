@@ -212,7 +212,7 @@ func (m *DescribeConfigsRequest) encode(e *codec.Encoder, b []byte, version int1
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeConfigsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeConfigsRequestSlabs) int {
 	form := codec.FormOf(version >= 4)
-	n, i := d.ArrayLen(b, i, form, 4, "Resources") // 4 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 4, "Resources") // checks that the input has 4+ bytes per element
 	if n > cap(m.Resources) || m.Resources == nil {
 		m.Resources = make([]DescribeConfigsRequestResource, n)
 	} else if n > len(m.Resources) {

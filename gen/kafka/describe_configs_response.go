@@ -308,7 +308,7 @@ func (m *DescribeConfigsResponse) decode(d *codec.Decoder, b []byte, i int, vers
 	form := codec.FormOf(version >= 4)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ArrayLen(b, i, form, 7, "Results") // 7 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 7, "Results") // checks that the input has 7+ bytes per element
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = codec.MakeOuter[DescribeConfigsResponseResult](n, &slabs.describeConfigsResponseResourceResultList)
 	} else if n > len(m.Results) {
@@ -373,7 +373,7 @@ func (m *DescribeConfigsResponseResult) decodeClassic(d *codec.Decoder, b []byte
 
 	i = d.ClassicString(b, i, &m.ResourceName, "ResourceName")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 11, "Configs") // 11 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 11, "Configs") // checks that the input has 11+ bytes per element
 	if n > cap(m.Configs) || m.Configs == nil {
 		m.Configs = slabs.describeConfigsResponseResourceResultList.Make(n, remaining, (len(b)-i)/11)
 	} else if n > len(m.Configs) {
@@ -429,7 +429,7 @@ func (m *DescribeConfigsResponseResult) decodeFlexible(d *codec.Decoder, b []byt
 
 	i = d.CompactString(b, i, &m.ResourceName, "ResourceName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "Configs") // 9 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "Configs") // checks that the input has 9+ bytes per element
 	if n > cap(m.Configs) || m.Configs == nil {
 		m.Configs = slabs.describeConfigsResponseResourceResultList.Make(n, remaining, (len(b)-i)/9)
 	} else if n > len(m.Configs) {
@@ -498,7 +498,7 @@ func (m *DescribeConfigsResponseResourceResult) decodeClassic(d *codec.Decoder, 
 	m.IsSensitive = p[2] != 0
 	i += 3
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 5, "Synonyms") // 5 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 5, "Synonyms") // checks that the input has 5+ bytes per element
 	if n > cap(m.Synonyms) || m.Synonyms == nil {
 		m.Synonyms = slabs.describeConfigsResponseSynonymList.Make(n, remaining, (len(b)-i)/5)
 	}
@@ -579,7 +579,7 @@ func (m *DescribeConfigsResponseResourceResult) decodeFlexible(d *codec.Decoder,
 	m.IsSensitive = p[2] != 0
 	i += 3
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 4, "Synonyms") // 4 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 4, "Synonyms") // checks that the input has 4+ bytes per element
 	if n > cap(m.Synonyms) || m.Synonyms == nil {
 		m.Synonyms = slabs.describeConfigsResponseSynonymList.Make(n, remaining, (len(b)-i)/4)
 	}

@@ -176,7 +176,7 @@ func (m *DescribeDelegationTokenRequest) encode(e *codec.Encoder, b []byte, vers
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "Owners") // 3 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "Owners") // checks that the input has 3+ bytes per element
 	if n < 0 {
 		m.Owners = nil
 	} else {

@@ -250,7 +250,7 @@ func (m *DescribeDelegationTokenResponse) decode(d *codec.Decoder, b []byte, i i
 	form := codec.FormOf(version >= 2)
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
-	n, i := d.ArrayLen(b, i, form, 30, "Tokens") // 30 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 30, "Tokens") // checks that the input has 30+ bytes per element
 	if n > cap(m.Tokens) || m.Tokens == nil {
 		m.Tokens = codec.MakeOuter[DescribeDelegationTokenResponseDescribedDelegationToken](n, &slabs.describeDelegationTokenResponseDescribedDelegationTokenRenewerList)
 	} else if n > len(m.Tokens) {
@@ -337,7 +337,7 @@ func (m *DescribeDelegationTokenResponseDescribedDelegationToken) decodeClassic(
 	i = d.ClassicString(b, i, &m.TokenId, "TokenId")
 	i = d.ClassicBytes(b, i, codec.Classic, &m.Hmac, "Hmac")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Renewers") // 4 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Renewers") // checks that the input has 4+ bytes per element
 	if n > cap(m.Renewers) || m.Renewers == nil {
 		m.Renewers = slabs.describeDelegationTokenResponseDescribedDelegationTokenRenewerList.Make(n, remaining, (len(b)-i)/4)
 	}
@@ -423,7 +423,7 @@ func (m *DescribeDelegationTokenResponseDescribedDelegationToken) decodeFlexible
 	i = d.CompactString(b, i, &m.TokenId, "TokenId")
 	i = d.CompactBytes(b, i, codec.Compact, &m.Hmac, "Hmac")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Renewers") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Renewers") // checks that the input has 3+ bytes per element
 	if n > cap(m.Renewers) || m.Renewers == nil {
 		m.Renewers = slabs.describeDelegationTokenResponseDescribedDelegationTokenRenewerList.Make(n, remaining, (len(b)-i)/3)
 	}

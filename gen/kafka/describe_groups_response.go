@@ -278,7 +278,7 @@ func (m *DescribeGroupsResponse) decode(d *codec.Decoder, b []byte, i int, versi
 		m.ThrottleTimeMs = 0
 	}
 
-	n, i := d.ArrayLen(b, i, form, 12, "Groups") // 12 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 12, "Groups") // checks that the input has 12+ bytes per element
 	if n > cap(m.Groups) || m.Groups == nil {
 		m.Groups = codec.MakeOuter[DescribeGroupsResponseDescribedGroup](n, &slabs.describeGroupsResponseDescribedGroupMemberList)
 	} else if n > len(m.Groups) {
@@ -362,7 +362,7 @@ func (m *DescribeGroupsResponseDescribedGroup) decodeClassic(d *codec.Decoder, b
 	i = d.ClassicString(b, i, &m.ProtocolType, "ProtocolType")
 	i = d.ClassicString(b, i, &m.ProtocolData, "ProtocolData")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Members") // 14 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Members") // checks that the input has 14+ bytes per element
 	if n > cap(m.Members) || m.Members == nil {
 		m.Members = slabs.describeGroupsResponseDescribedGroupMemberList.Make(n, remaining, (len(b)-i)/14)
 	}
@@ -454,7 +454,7 @@ func (m *DescribeGroupsResponseDescribedGroup) decodeFlexible(d *codec.Decoder, 
 	i = d.CompactString(b, i, &m.ProtocolType, "ProtocolType")
 	i = d.CompactString(b, i, &m.ProtocolData, "ProtocolData")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Members") // 7 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Members") // checks that the input has 7+ bytes per element
 	if n > cap(m.Members) || m.Members == nil {
 		m.Members = slabs.describeGroupsResponseDescribedGroupMemberList.Make(n, remaining, (len(b)-i)/7)
 	}

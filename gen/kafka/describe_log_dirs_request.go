@@ -200,7 +200,7 @@ func (m *DescribeLogDirsRequest) encode(e *codec.Encoder, b []byte, version int1
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeLogDirsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsRequestSlabs) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "Topics") // checks that the input has 3+ bytes per element
 	d.ExpectTopics(n)
 	if n < 0 {
 		m.Topics = nil

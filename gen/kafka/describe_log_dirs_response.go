@@ -282,7 +282,7 @@ func (m *DescribeLogDirsResponse) decode(d *codec.Decoder, b []byte, i int, vers
 		m.ErrorCode = 0
 	}
 
-	n, i := d.ArrayLen(b, i, form, 5, "Results") // 5 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 5, "Results") // checks that the input has 5+ bytes per element
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = codec.MakeOuter[DescribeLogDirsResponseResult](n, &slabs.describeLogDirsResponseTopicList)
 	} else if n > len(m.Results) {
@@ -337,7 +337,7 @@ func (m *DescribeLogDirsResponseResult) decodeClassic(d *codec.Decoder, b []byte
 
 	i = d.ClassicString(b, i, &m.LogDir, "LogDir")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics") // 6 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics") // checks that the input has 6+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = slabs.describeLogDirsResponseTopicList.Make(n, remaining, (len(b)-i)/6)
 	} else if n > len(m.Topics) {
@@ -396,7 +396,7 @@ func (m *DescribeLogDirsResponseResult) decodeFlexible(d *codec.Decoder, b []byt
 
 	i = d.CompactString(b, i, &m.LogDir, "LogDir")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = slabs.describeLogDirsResponseTopicList.Make(n, remaining, (len(b)-i)/3)
 	} else if n > len(m.Topics) {
@@ -468,7 +468,7 @@ func (m *DescribeLogDirsResponseTopic) encodeClassic(e *codec.Encoder, b []byte,
 func (m *DescribeLogDirsResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 21, "Partitions") // 21 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 21, "Partitions") // checks that the input has 21+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.describeLogDirsResponsePartitionList.Make(n, remaining, (len(b)-i)/21)
 	}
@@ -523,7 +523,7 @@ func (m *DescribeLogDirsResponseTopic) encodeFlexible(e *codec.Encoder, b []byte
 func (m *DescribeLogDirsResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 22, "Partitions") // 22 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 22, "Partitions") // checks that the input has 22+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.describeLogDirsResponsePartitionList.Make(n, remaining, (len(b)-i)/22)
 	}

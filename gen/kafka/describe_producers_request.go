@@ -149,7 +149,7 @@ func (m *DescribeProducersRequest) encode(e *codec.Encoder, b []byte, version in
 // decode starts at b[i], reuses the memory of m, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeProducersRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeProducersRequestSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]DescribeProducersRequestTopicRequest, n)

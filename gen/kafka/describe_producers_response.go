@@ -242,7 +242,7 @@ func (m *DescribeProducersResponse) encode(e *codec.Encoder, b []byte, version i
 func (m *DescribeProducersResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeProducersResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[DescribeProducersResponseTopicResponse](n, &slabs.describeProducersResponsePartitionResponseList)
 	} else if n > len(m.Topics) {
@@ -277,7 +277,7 @@ func (m *DescribeProducersResponseTopicResponse) encode(e *codec.Encoder, b []by
 func (m *DescribeProducersResponseTopicResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeProducersResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "Partitions") // 9 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "Partitions") // checks that the input has 9+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.describeProducersResponsePartitionResponseList.Make(n, remaining, (len(b)-i)/9)
 	} else if n > len(m.Partitions) {
@@ -338,7 +338,7 @@ func (m *DescribeProducersResponsePartitionResponse) decode(d *codec.Decoder, b 
 
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 37, "ActiveProducers") // 37 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 37, "ActiveProducers") // checks that the input has 37+ bytes per element
 	if n > cap(m.ActiveProducers) || m.ActiveProducers == nil {
 		m.ActiveProducers = slabs.describeProducersResponseProducerStateList.Make(n, remaining, (len(b)-i)/37)
 	}

@@ -157,7 +157,7 @@ func (m *DescribeQuorumRequest) encode(e *codec.Encoder, b []byte, version int16
 // decode starts at b[i], reuses the memory of m, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeQuorumRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeQuorumRequestSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[DescribeQuorumRequestTopicData](n, &slabs.describeQuorumRequestPartitionDataList)
@@ -197,7 +197,7 @@ func (m *DescribeQuorumRequestTopicData) encode(e *codec.Encoder, b []byte, vers
 func (m *DescribeQuorumRequestTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeQuorumRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Partitions") // 5 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Partitions") // checks that the input has 5+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.describeQuorumRequestPartitionDataList.Make(n, remaining, (len(b)-i)/5)
 	}

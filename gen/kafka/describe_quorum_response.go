@@ -396,7 +396,7 @@ func (m *DescribeQuorumResponse) decode(d *codec.Decoder, b []byte, i int, versi
 		m.ErrorMessage = kwire.StringOf("")
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[DescribeQuorumResponseTopicData](n, &slabs.describeQuorumResponsePartitionDataList)
 	} else if n > len(m.Topics) {
@@ -410,7 +410,7 @@ func (m *DescribeQuorumResponse) decode(d *codec.Decoder, b []byte, i int, versi
 	}
 
 	if version >= 2 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Nodes") // 6 is a lower bound on an element's size
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Nodes") // checks that the input has 6+ bytes per element
 		if n > cap(m.Nodes) || m.Nodes == nil {
 			m.Nodes = codec.MakeOuter[DescribeQuorumResponseNode](n, &slabs.describeQuorumResponseListenerList)
 		} else if n > len(m.Nodes) {
@@ -448,7 +448,7 @@ func (m *DescribeQuorumResponseTopicData) encode(e *codec.Encoder, b []byte, ver
 func (m *DescribeQuorumResponseTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeQuorumResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 25, "Partitions") // 25 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 25, "Partitions") // checks that the input has 25+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.describeQuorumResponsePartitionDataList.Make(n, remaining, (len(b)-i)/25)
 	} else if n > len(m.Partitions) {
@@ -525,7 +525,7 @@ func (m *DescribeQuorumResponsePartitionData) decode(d *codec.Decoder, b []byte,
 	m.HighWatermark = int64(binary.BigEndian.Uint64(p[8:]))
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "CurrentVoters") // 13 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "CurrentVoters") // checks that the input has 13+ bytes per element
 	if n > cap(m.CurrentVoters) || m.CurrentVoters == nil {
 		m.CurrentVoters = slabs.describeQuorumResponseReplicaStateList.Make(n, 2*remaining, (len(b)-i)/13)
 	}
@@ -536,7 +536,7 @@ func (m *DescribeQuorumResponsePartitionData) decode(d *codec.Decoder, b []byte,
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 13, "Observers") // 13 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 13, "Observers") // checks that the input has 13+ bytes per element
 	if n > cap(m.Observers) || m.Observers == nil {
 		m.Observers = slabs.describeQuorumResponseReplicaStateList.Make(n, 2*remaining, (len(b)-i)/13)
 	}
@@ -575,7 +575,7 @@ func (m *DescribeQuorumResponseNode) decode(d *codec.Decoder, b []byte, i int, v
 	m.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Listeners") // 5 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Listeners") // checks that the input has 5+ bytes per element
 	if n > cap(m.Listeners) || m.Listeners == nil {
 		m.Listeners = slabs.describeQuorumResponseListenerList.Make(n, remaining, (len(b)-i)/5)
 	}

@@ -179,7 +179,7 @@ func (m *DescribeShareGroupOffsetsRequest) encode(e *codec.Encoder, b []byte, ve
 // decode starts at b[i], reuses the memory of m, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeShareGroupOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeShareGroupOffsetsRequestSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Groups") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Groups") // checks that the input has 3+ bytes per element
 	if n > cap(m.Groups) || m.Groups == nil {
 		m.Groups = codec.MakeOuter[DescribeShareGroupOffsetsRequestGroup](n, &slabs.describeShareGroupOffsetsRequestTopicList)
 	} else if n > len(m.Groups) {
@@ -218,7 +218,7 @@ func (m *DescribeShareGroupOffsetsRequestGroup) encode(e *codec.Encoder, b []byt
 func (m *DescribeShareGroupOffsetsRequestGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeShareGroupOffsetsRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "Topics") // checks that the input has 3+ bytes per element
 	if n < 0 {
 		m.Topics = nil
 	} else {

@@ -249,7 +249,7 @@ func (m *DescribeShareGroupOffsetsResponse) encode(e *codec.Encoder, b []byte, v
 func (m *DescribeShareGroupOffsetsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeShareGroupOffsetsResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Groups") // 6 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Groups") // checks that the input has 6+ bytes per element
 	if n > cap(m.Groups) || m.Groups == nil {
 		m.Groups = codec.MakeOuter[DescribeShareGroupOffsetsResponseGroup](n, &slabs.describeShareGroupOffsetsResponseTopicList)
 	} else if n > len(m.Groups) {
@@ -286,7 +286,7 @@ func (m *DescribeShareGroupOffsetsResponseGroup) encode(e *codec.Encoder, b []by
 func (m *DescribeShareGroupOffsetsResponseGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeShareGroupOffsetsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "Topics") // 19 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "Topics") // checks that the input has 19+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = slabs.describeShareGroupOffsetsResponseTopicList.Make(n, remaining, (len(b)-i)/19)
 	} else if n > len(m.Topics) {
@@ -349,7 +349,7 @@ func (m *DescribeShareGroupOffsetsResponseTopic) decode(d *codec.Decoder, b []by
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions") // 20 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions") // checks that the input has 20+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.describeShareGroupOffsetsResponsePartitionList.Make(n, remaining, (len(b)-i)/20)
 	}

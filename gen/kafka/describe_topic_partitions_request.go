@@ -194,7 +194,7 @@ func (m *DescribeTopicPartitionsRequest) encode(e *codec.Encoder, b []byte, vers
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeTopicPartitionsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	var present bool
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 2, "Topics") // 2 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 2, "Topics") // checks that the input has 2+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = make([]DescribeTopicPartitionsRequestTopicRequest, n)
 	}

@@ -309,7 +309,7 @@ func (m *DescribeTopicPartitionsResponse) decode(d *codec.Decoder, b []byte, i i
 	var present bool
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 26, "Topics") // 26 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 26, "Topics") // checks that the input has 26+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[DescribeTopicPartitionsResponseTopic](n, &slabs.describeTopicPartitionsResponsePartitionList)
 	} else if n > len(m.Topics) {
@@ -388,7 +388,7 @@ func (m *DescribeTopicPartitionsResponseTopic) decode(d *codec.Decoder, b []byte
 	m.IsInternal = p[16] != 0
 	i += 17
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions") // 20 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions") // checks that the input has 20+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.describeTopicPartitionsResponsePartitionList.Make(n, remaining, (len(b)-i)/20)
 	} else if n > len(m.Partitions) {

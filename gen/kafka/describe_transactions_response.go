@@ -211,7 +211,7 @@ func (m *DescribeTransactionsResponse) encode(e *codec.Encoder, b []byte, versio
 func (m *DescribeTransactionsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeTransactionsResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 28, "TransactionStates") // 28 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 28, "TransactionStates") // checks that the input has 28+ bytes per element
 	if n > cap(m.TransactionStates) || m.TransactionStates == nil {
 		m.TransactionStates = codec.MakeOuter[DescribeTransactionsResponseTransactionState](n, &slabs.describeTransactionsResponseTopicDataList)
 	} else if n > len(m.TransactionStates) {
@@ -276,7 +276,7 @@ func (m *DescribeTransactionsResponseTransactionState) decode(d *codec.Decoder, 
 	m.ProducerEpoch = int16(binary.BigEndian.Uint16(p[20:]))
 	i += 22
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = slabs.describeTransactionsResponseTopicDataList.Make(n, remaining, (len(b)-i)/3)
 	} else if n > len(m.Topics) {

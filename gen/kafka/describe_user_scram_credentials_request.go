@@ -141,7 +141,7 @@ func (m *DescribeUserScramCredentialsRequest) encode(e *codec.Encoder, b []byte,
 // decode starts at b[i], reuses the memory of m, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeUserScramCredentialsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 2, "Users") // 2 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 2, "Users") // checks that the input has 2+ bytes per element
 	d.ExpectTopics(n)
 	if n < 0 {
 		m.Users = nil

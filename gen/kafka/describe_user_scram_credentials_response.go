@@ -219,7 +219,7 @@ func (m *DescribeUserScramCredentialsResponse) decode(d *codec.Decoder, b []byte
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Results") // 6 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Results") // checks that the input has 6+ bytes per element
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = codec.MakeOuter[DescribeUserScramCredentialsResponseResult](n, &slabs.describeUserScramCredentialsResponseCredentialInfoList)
 	} else if n > len(m.Results) {
@@ -272,7 +272,7 @@ func (m *DescribeUserScramCredentialsResponseResult) decode(d *codec.Decoder, b 
 
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "CredentialInfos") // 6 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "CredentialInfos") // checks that the input has 6+ bytes per element
 	if n > cap(m.CredentialInfos) || m.CredentialInfos == nil {
 		m.CredentialInfos = slabs.describeUserScramCredentialsResponseCredentialInfoList.Make(n, remaining, (len(b)-i)/6)
 	}

@@ -228,7 +228,7 @@ func (m *ElectLeadersRequest) decode(d *codec.Decoder, b []byte, i int, version 
 		m.ElectionType = 0
 	}
 
-	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "TopicPartitions") // 3 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "TopicPartitions") // checks that the input has 3+ bytes per element
 	d.ExpectTopics(n)
 	if n < 0 {
 		m.TopicPartitions = nil

@@ -224,7 +224,7 @@ func (m *ElectLeadersResponse) decode(d *codec.Decoder, b []byte, i int, version
 		m.ErrorCode = 0
 	}
 
-	n, i := d.ArrayLen(b, i, form, 3, "ReplicaElectionResults") // 3 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 3, "ReplicaElectionResults") // checks that the input has 3+ bytes per element
 	if n > cap(m.ReplicaElectionResults) || m.ReplicaElectionResults == nil {
 		m.ReplicaElectionResults = codec.MakeOuter[ElectLeadersResponseReplicaElectionResult](n, &slabs.electLeadersResponsePartitionResultList)
 	} else if n > len(m.ReplicaElectionResults) {
@@ -282,7 +282,7 @@ func (m *ElectLeadersResponseReplicaElectionResult) encodeClassic(e *codec.Encod
 func (m *ElectLeadersResponseReplicaElectionResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *electLeadersResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Topic, "Topic")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 8, "PartitionResult") // 8 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 8, "PartitionResult") // checks that the input has 8+ bytes per element
 	if n > cap(m.PartitionResult) || m.PartitionResult == nil {
 		m.PartitionResult = slabs.electLeadersResponsePartitionResultList.Make(n, remaining, (len(b)-i)/8)
 	}
@@ -337,7 +337,7 @@ func (m *ElectLeadersResponseReplicaElectionResult) encodeFlexible(e *codec.Enco
 func (m *ElectLeadersResponseReplicaElectionResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *electLeadersResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Topic, "Topic")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "PartitionResult") // 8 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "PartitionResult") // checks that the input has 8+ bytes per element
 	if n > cap(m.PartitionResult) || m.PartitionResult == nil {
 		m.PartitionResult = slabs.electLeadersResponsePartitionResultList.Make(n, remaining, (len(b)-i)/8)
 	}

@@ -315,7 +315,7 @@ func (m *EndQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, versio
 	form := codec.FormOf(version >= 1)
 	i = d.NullString(b, i, form, &m.ClusterId, "ClusterId")
 
-	n, i := d.ArrayLen(b, i, form, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 3, "Topics") // checks that the input has 3+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[EndQuorumEpochRequestTopicData](n, &slabs.endQuorumEpochRequestPartitionDataList)
 	} else if n > len(m.Topics) {
@@ -337,7 +337,7 @@ func (m *EndQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, versio
 	}
 
 	if version >= 1 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "LeaderEndpoints") // 5 is a lower bound on an element's size
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "LeaderEndpoints") // checks that the input has 5+ bytes per element
 		if n > cap(m.LeaderEndpoints) || m.LeaderEndpoints == nil {
 			m.LeaderEndpoints = make([]EndQuorumEpochRequestLeaderEndpoint, n)
 		}
@@ -390,7 +390,7 @@ func (m *EndQuorumEpochRequestTopicData) encodeClassic(e *codec.Encoder, b []byt
 func (m *EndQuorumEpochRequestTopicData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 16, "Partitions") // 16 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 16, "Partitions") // checks that the input has 16+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.endQuorumEpochRequestPartitionDataList.Make(n, remaining, (len(b)-i)/16)
 	} else if n > len(m.Partitions) {
@@ -429,7 +429,7 @@ func (m *EndQuorumEpochRequestTopicData) encodeFlexible(e *codec.Encoder, b []by
 func (m *EndQuorumEpochRequestTopicData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 14, "Partitions") // 14 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 14, "Partitions") // checks that the input has 14+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.endQuorumEpochRequestPartitionDataList.Make(n, remaining, (len(b)-i)/14)
 	} else if n > len(m.Partitions) {
@@ -517,7 +517,7 @@ func (m *EndQuorumEpochRequestPartitionData) decodeFlexible(d *codec.Decoder, b 
 
 	m.PreferredSuccessors = nil
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "PreferredCandidates") // 21 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "PreferredCandidates") // checks that the input has 21+ bytes per element
 	if n > cap(m.PreferredCandidates) || m.PreferredCandidates == nil {
 		m.PreferredCandidates = slabs.endQuorumEpochRequestReplicaInfoList.Make(n, remaining, (len(b)-i)/21)
 	}

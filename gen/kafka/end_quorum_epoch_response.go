@@ -277,7 +277,7 @@ func (m *EndQuorumEpochResponse) decode(d *codec.Decoder, b []byte, i int, versi
 	form := codec.FormOf(version >= 1)
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
-	n, i := d.ArrayLen(b, i, form, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 3, "Topics") // checks that the input has 3+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[EndQuorumEpochResponseTopicData](n, &slabs.endQuorumEpochResponsePartitionDataList)
 	} else if n > len(m.Topics) {
@@ -325,7 +325,7 @@ func (m *EndQuorumEpochResponse) decodeTags(d *codec.Decoder, b []byte, i int, v
 		switch t.Number {
 		case 0:
 			found[0], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 8, "NodeEndpoints") // 8 is a lower bound on an element's size
+			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 8, "NodeEndpoints") // checks that the input has 8+ bytes per element
 			d.ExpectTopics(n)
 			if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
 				m.NodeEndpoints = make([]EndQuorumEpochResponseNodeEndpoint, n)
@@ -380,7 +380,7 @@ func (m *EndQuorumEpochResponseTopicData) encodeClassic(e *codec.Encoder, b []by
 func (m *EndQuorumEpochResponseTopicData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Partitions") // 14 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Partitions") // checks that the input has 14+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.endQuorumEpochResponsePartitionDataList.Make(n, remaining, (len(b)-i)/14)
 	}
@@ -435,7 +435,7 @@ func (m *EndQuorumEpochResponseTopicData) encodeFlexible(e *codec.Encoder, b []b
 func (m *EndQuorumEpochResponseTopicData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 15, "Partitions") // 15 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 15, "Partitions") // checks that the input has 15+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.endQuorumEpochResponsePartitionDataList.Make(n, remaining, (len(b)-i)/15)
 	}

@@ -588,7 +588,7 @@ func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, 
 		m.SessionEpoch = -1
 	}
 
-	n, i := d.ArrayLen(b, i, form, 2, "Topics") // 2 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 2, "Topics") // checks that the input has 2+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[FetchRequestTopic](n, &slabs.fetchRequestPartitionList)
 	} else if n > len(m.Topics) {
@@ -610,7 +610,7 @@ func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, 
 	}
 
 	if version >= 7 {
-		n, i = d.ArrayLen(b, i, form, 2, "ForgottenTopicsData") // 2 is a lower bound on an element's size
+		n, i = d.ArrayLen(b, i, form, 2, "ForgottenTopicsData") // checks that the input has 2+ bytes per element
 		if n > cap(m.ForgottenTopicsData) || m.ForgottenTopicsData == nil {
 			m.ForgottenTopicsData = make([]FetchRequestForgottenTopic, n)
 		} else if n > len(m.ForgottenTopicsData) {
@@ -772,7 +772,7 @@ func (m *FetchRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, ver
 	i = d.ClassicString(b, i, &m.Topic, "Topic")
 	m.TopicId = kwire.UUID{}
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 16, "Partitions") // 16 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 16, "Partitions") // checks that the input has 16+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.fetchRequestPartitionList.Make(n, remaining, (len(b)-i)/16)
 	}
@@ -879,7 +879,7 @@ func (m *FetchRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, ve
 		i += 16
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 33, "Partitions") // 33 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 33, "Partitions") // checks that the input has 33+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.fetchRequestPartitionList.Make(n, remaining, (len(b)-i)/33)
 	}

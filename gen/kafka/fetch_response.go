@@ -631,7 +631,7 @@ func (m *FetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16,
 		m.SessionId = 0
 	}
 
-	n, i := d.ArrayLen(b, i, form, 2, "Responses") // 2 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 2, "Responses") // checks that the input has 2+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = codec.MakeOuter[FetchResponseFetchableTopicResponse](n, &slabs.fetchResponsePartitionDataList)
@@ -684,7 +684,7 @@ func (m *FetchResponse) decodeTags(d *codec.Decoder, b []byte, i int, version in
 				continue
 			}
 			found[0], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 11, "NodeEndpoints") // 11 is a lower bound on an element's size
+			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 11, "NodeEndpoints") // checks that the input has 11+ bytes per element
 			if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
 				m.NodeEndpoints = make([]FetchResponseNodeEndpoint, n)
 			}
@@ -731,7 +731,7 @@ func (m *FetchResponseFetchableTopicResponse) decodeClassic(d *codec.Decoder, b 
 	i = d.ClassicString(b, i, &m.Topic, "Topic")
 	m.TopicId = kwire.UUID{}
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 30, "Partitions") // 30 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 30, "Partitions") // checks that the input has 30+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.fetchResponsePartitionDataList.Make(n, remaining, (len(b)-i)/30)
 	} else if n > len(m.Partitions) {
@@ -785,7 +785,7 @@ func (m *FetchResponseFetchableTopicResponse) decodeFlexible(d *codec.Decoder, b
 		i += 16
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 37, "Partitions") // 37 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 37, "Partitions") // checks that the input has 37+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.fetchResponsePartitionDataList.Make(n, remaining, (len(b)-i)/37)
 	} else if n > len(m.Partitions) {
@@ -879,7 +879,7 @@ func (m *FetchResponsePartitionData) decodeClassic(d *codec.Decoder, b []byte, i
 	m.CurrentLeader = nil
 	m.SnapshotId = nil
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic|codec.Nullable, 16, "AbortedTransactions") // 16 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic|codec.Nullable, 16, "AbortedTransactions") // checks that the input has 16+ bytes per element
 	if n < 0 {
 		m.AbortedTransactions = nil
 	} else {
@@ -1005,7 +1005,7 @@ func (m *FetchResponsePartitionData) decodeFlexible(d *codec.Decoder, b []byte, 
 	m.LogStartOffset = int64(binary.BigEndian.Uint64(p[22:]))
 	i += 30
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 17, "AbortedTransactions") // 17 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 17, "AbortedTransactions") // checks that the input has 17+ bytes per element
 	if n < 0 {
 		m.AbortedTransactions = nil
 	} else {

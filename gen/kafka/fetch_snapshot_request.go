@@ -260,7 +260,7 @@ func (m *FetchSnapshotRequest) decode(d *codec.Decoder, b []byte, i int, version
 	m.ReplicaId, i = d.Int32(b, i, "ReplicaId")
 	m.MaxBytes, i = d.Int32(b, i, "MaxBytes")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[FetchSnapshotRequestTopicSnapshot](n, &slabs.fetchSnapshotRequestPartitionSnapshotList)
 	} else if n > len(m.Topics) {
@@ -323,7 +323,7 @@ func (m *FetchSnapshotRequestTopicSnapshot) encode(e *codec.Encoder, b []byte, v
 func (m *FetchSnapshotRequestTopicSnapshot) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchSnapshotRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 30, "Partitions") // 30 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 30, "Partitions") // checks that the input has 30+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.fetchSnapshotRequestPartitionSnapshotList.Make(n, remaining, (len(b)-i)/30)
 	}

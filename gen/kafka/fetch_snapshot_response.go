@@ -359,7 +359,7 @@ func (m *FetchSnapshotResponse) decode(d *codec.Decoder, b []byte, i int, versio
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[FetchSnapshotResponseTopicSnapshot](n, &slabs.fetchSnapshotResponsePartitionSnapshotList)
 	} else if n > len(m.Topics) {
@@ -395,7 +395,7 @@ func (m *FetchSnapshotResponse) decodeTags(d *codec.Decoder, b []byte, i int, ve
 				continue
 			}
 			found[0], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 8, "NodeEndpoints") // 8 is a lower bound on an element's size
+			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 8, "NodeEndpoints") // checks that the input has 8+ bytes per element
 			d.ExpectTopics(n)
 			if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
 				m.NodeEndpoints = make([]FetchSnapshotResponseNodeEndpoint, n)
@@ -437,7 +437,7 @@ func (m *FetchSnapshotResponseTopicSnapshot) encode(e *codec.Encoder, b []byte, 
 func (m *FetchSnapshotResponseTopicSnapshot) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchSnapshotResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 37, "Partitions") // 37 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 37, "Partitions") // checks that the input has 37+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.fetchSnapshotResponsePartitionSnapshotList.Make(n, remaining, (len(b)-i)/37)
 	} else if n > len(m.Partitions) {

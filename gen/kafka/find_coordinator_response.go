@@ -312,7 +312,7 @@ func (m *FindCoordinatorResponse) decode(d *codec.Decoder, b []byte, i int, vers
 		m.Host = ""
 		m.Port = 0
 
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "Coordinators") // 14 is a lower bound on an element's size
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "Coordinators") // checks that the input has 14+ bytes per element
 		if n > cap(m.Coordinators) || m.Coordinators == nil {
 			m.Coordinators = make([]FindCoordinatorResponseCoordinator, n)
 		}

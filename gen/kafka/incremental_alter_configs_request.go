@@ -239,7 +239,7 @@ func (m *IncrementalAlterConfigsRequest) encode(e *codec.Encoder, b []byte, vers
 // After an error, which d records, the offset is negative and stays so.
 func (m *IncrementalAlterConfigsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *incrementalAlterConfigsRequestSlabs) int {
 	form := codec.FormOf(version >= 1)
-	n, i := d.ArrayLen(b, i, form, 4, "Resources") // 4 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 4, "Resources") // checks that the input has 4+ bytes per element
 	if n > cap(m.Resources) || m.Resources == nil {
 		m.Resources = codec.MakeOuter[IncrementalAlterConfigsRequestAlterConfigsResource](n, &slabs.incrementalAlterConfigsRequestAlterableConfigList)
 	} else if n > len(m.Resources) {
@@ -302,7 +302,7 @@ func (m *IncrementalAlterConfigsRequestAlterConfigsResource) decodeClassic(d *co
 
 	i = d.ClassicString(b, i, &m.ResourceName, "ResourceName")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 5, "Configs") // 5 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 5, "Configs") // checks that the input has 5+ bytes per element
 	if n > cap(m.Configs) || m.Configs == nil {
 		m.Configs = slabs.incrementalAlterConfigsRequestAlterableConfigList.Make(n, remaining, (len(b)-i)/5)
 	}
@@ -361,7 +361,7 @@ func (m *IncrementalAlterConfigsRequestAlterConfigsResource) decodeFlexible(d *c
 
 	i = d.CompactString(b, i, &m.ResourceName, "ResourceName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 4, "Configs") // 4 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 4, "Configs") // checks that the input has 4+ bytes per element
 	if n > cap(m.Configs) || m.Configs == nil {
 		m.Configs = slabs.incrementalAlterConfigsRequestAlterableConfigList.Make(n, remaining, (len(b)-i)/4)
 	}

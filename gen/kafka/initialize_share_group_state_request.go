@@ -184,7 +184,7 @@ func (m *InitializeShareGroupStateRequest) encode(e *codec.Encoder, b []byte, ve
 func (m *InitializeShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *initializeShareGroupStateRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[InitializeShareGroupStateRequestInitializeStateData](n, &slabs.initializeShareGroupStateRequestPartitionDataList)
 	} else if n > len(m.Topics) {
@@ -229,7 +229,7 @@ func (m *InitializeShareGroupStateRequestInitializeStateData) decode(d *codec.De
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 17, "Partitions") // 17 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 17, "Partitions") // checks that the input has 17+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.initializeShareGroupStateRequestPartitionDataList.Make(n, remaining, (len(b)-i)/17)
 	}

@@ -169,7 +169,7 @@ func (m *InitializeShareGroupStateResponse) encode(e *codec.Encoder, b []byte, v
 // decode starts at b[i], reuses the memory of m, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *InitializeShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *initializeShareGroupStateResponseSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results") // checks that the input has 18+ bytes per element
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = codec.MakeOuter[InitializeShareGroupStateResponseInitializeStateResult](n, &slabs.initializeShareGroupStateResponsePartitionResultList)
 	} else if n > len(m.Results) {
@@ -213,7 +213,7 @@ func (m *InitializeShareGroupStateResponseInitializeStateResult) decode(d *codec
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions") // 8 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions") // checks that the input has 8+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.initializeShareGroupStateResponsePartitionResultList.Make(n, remaining, (len(b)-i)/8)
 	}

@@ -292,7 +292,7 @@ func (m *JoinGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int
 	}
 	i = d.String(b, i, form, &m.ProtocolType, "ProtocolType")
 
-	n, i := d.ArrayLen(b, i, form, 3, "Protocols") // 3 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 3, "Protocols") // checks that the input has 3+ bytes per element
 	if n > cap(m.Protocols) || m.Protocols == nil {
 		m.Protocols = make([]JoinGroupRequestProtocol, n)
 	}

@@ -316,7 +316,7 @@ func (m *JoinGroupResponse) decode(d *codec.Decoder, b []byte, i int, version in
 	}
 	i = d.String(b, i, form, &m.MemberId, "MemberId")
 
-	n, i := d.ArrayLen(b, i, form, 4, "Members") // 4 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 4, "Members") // checks that the input has 4+ bytes per element
 	if n > cap(m.Members) || m.Members == nil {
 		m.Members = make([]JoinGroupResponseMember, n)
 	}

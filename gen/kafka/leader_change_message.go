@@ -144,7 +144,7 @@ func (m *LeaderChangeMessage) decode(d *codec.Decoder, b []byte, i int, version 
 	m.Version, i = d.Int16(b, i, "Version")
 	m.LeaderId, i = d.Int32(b, i, "LeaderId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Voters") // 5 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Voters") // checks that the input has 5+ bytes per element
 	if n > cap(m.Voters) || m.Voters == nil {
 		m.Voters = make([]LeaderChangeMessageVoter, n)
 	}
@@ -155,7 +155,7 @@ func (m *LeaderChangeMessage) decode(d *codec.Decoder, b []byte, i int, version 
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "GrantingVoters") // 5 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "GrantingVoters") // checks that the input has 5+ bytes per element
 	if n > cap(m.GrantingVoters) || m.GrantingVoters == nil {
 		m.GrantingVoters = make([]LeaderChangeMessageVoter, n)
 	}

@@ -215,7 +215,7 @@ func (m *LeaveGroupRequest) decode(d *codec.Decoder, b []byte, i int, version in
 	} else {
 		m.MemberId = ""
 
-		n, i = d.ArrayLen(b, i, form, 3, "Members") // 3 is a lower bound on an element's size
+		n, i = d.ArrayLen(b, i, form, 3, "Members") // checks that the input has 3+ bytes per element
 		if n > cap(m.Members) || m.Members == nil {
 			m.Members = make([]LeaveGroupRequestMemberIdentity, n)
 		}

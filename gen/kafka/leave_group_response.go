@@ -213,7 +213,7 @@ func (m *LeaveGroupResponse) decode(d *codec.Decoder, b []byte, i int, version i
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
 	if version >= 3 {
-		n, i = d.ArrayLen(b, i, form, 5, "Members") // 5 is a lower bound on an element's size
+		n, i = d.ArrayLen(b, i, form, 5, "Members") // checks that the input has 5+ bytes per element
 		if n > cap(m.Members) || m.Members == nil {
 			m.Members = make([]LeaveGroupResponseMemberResponse, n)
 		}

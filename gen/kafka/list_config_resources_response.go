@@ -160,7 +160,7 @@ func (m *ListConfigResourcesResponse) decode(d *codec.Decoder, b []byte, i int, 
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 2, "ConfigResources") // 2 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 2, "ConfigResources") // checks that the input has 2+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.ConfigResources) || m.ConfigResources == nil {
 		m.ConfigResources = make([]ListConfigResourcesResponseConfigResource, n)

@@ -203,7 +203,7 @@ func (m *ListGroupsResponse) decode(d *codec.Decoder, b []byte, i int, version i
 	}
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
-	n, i := d.ArrayLen(b, i, form, 3, "Groups") // 3 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 3, "Groups") // checks that the input has 3+ bytes per element
 	if n > cap(m.Groups) || m.Groups == nil {
 		m.Groups = make([]ListGroupsResponseListedGroup, n)
 	}

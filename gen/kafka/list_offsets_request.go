@@ -267,7 +267,7 @@ func (m *ListOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version i
 		m.IsolationLevel = 0
 	}
 
-	n, i := d.ArrayLen(b, i, form, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 3, "Topics") // checks that the input has 3+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[ListOffsetsRequestTopic](n, &slabs.listOffsetsRequestPartitionList)
@@ -327,7 +327,7 @@ func (m *ListOffsetsRequestTopic) encodeClassic(e *codec.Encoder, b []byte, vers
 func (m *ListOffsetsRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *listOffsetsRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 12, "Partitions") // 12 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 12, "Partitions") // checks that the input has 12+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.listOffsetsRequestPartitionList.Make(n, remaining, (len(b)-i)/12)
 	}
@@ -393,7 +393,7 @@ func (m *ListOffsetsRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, ver
 func (m *ListOffsetsRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *listOffsetsRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 17, "Partitions") // 17 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 17, "Partitions") // checks that the input has 17+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.listOffsetsRequestPartitionList.Make(n, remaining, (len(b)-i)/17)
 	}

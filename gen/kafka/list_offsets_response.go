@@ -235,7 +235,7 @@ func (m *ListOffsetsResponse) decode(d *codec.Decoder, b []byte, i int, version 
 		m.ThrottleTimeMs = 0
 	}
 
-	n, i := d.ArrayLen(b, i, form, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 3, "Topics") // checks that the input has 3+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[ListOffsetsResponseTopicResponse](n, &slabs.listOffsetsResponsePartitionResponseList)
@@ -297,7 +297,7 @@ func (m *ListOffsetsResponseTopicResponse) encodeClassic(e *codec.Encoder, b []b
 func (m *ListOffsetsResponseTopicResponse) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *listOffsetsResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 22, "Partitions") // 22 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 22, "Partitions") // checks that the input has 22+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.listOffsetsResponsePartitionResponseList.Make(n, remaining, (len(b)-i)/22)
 	}
@@ -363,7 +363,7 @@ func (m *ListOffsetsResponseTopicResponse) encodeFlexible(e *codec.Encoder, b []
 func (m *ListOffsetsResponseTopicResponse) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *listOffsetsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 27, "Partitions") // 27 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 27, "Partitions") // checks that the input has 27+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.listOffsetsResponsePartitionResponseList.Make(n, remaining, (len(b)-i)/27)
 	}

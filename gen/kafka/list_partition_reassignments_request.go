@@ -165,7 +165,7 @@ func (m *ListPartitionReassignmentsRequest) encode(e *codec.Encoder, b []byte, v
 func (m *ListPartitionReassignmentsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *listPartitionReassignmentsRequestSlabs) int {
 	m.TimeoutMs, i = d.Int32(b, i, "TimeoutMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "Topics") // checks that the input has 3+ bytes per element
 	d.ExpectTopics(n)
 	if n < 0 {
 		m.Topics = nil

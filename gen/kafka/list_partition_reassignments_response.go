@@ -209,7 +209,7 @@ func (m *ListPartitionReassignmentsResponse) decode(d *codec.Decoder, b []byte, 
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[ListPartitionReassignmentsResponseOngoingTopicReassignment](n, &slabs.listPartitionReassignmentsResponseOngoingPartitionReassignmentList)
@@ -252,7 +252,7 @@ func (m *ListPartitionReassignmentsResponseOngoingTopicReassignment) encode(e *c
 func (m *ListPartitionReassignmentsResponseOngoingTopicReassignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *listPartitionReassignmentsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions") // 8 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions") // checks that the input has 8+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.listPartitionReassignmentsResponseOngoingPartitionReassignmentList.Make(n, remaining, (len(b)-i)/8)
 	} else if n > len(m.Partitions) {

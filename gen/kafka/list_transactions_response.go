@@ -165,7 +165,7 @@ func (m *ListTransactionsResponse) decode(d *codec.Decoder, b []byte, i int, ver
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.Strings(b, i, codec.Compact, &m.UnknownStateFilters, nil, 1, "UnknownStateFilters")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 11, "TransactionStates") // 11 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 11, "TransactionStates") // checks that the input has 11+ bytes per element
 	if n > cap(m.TransactionStates) || m.TransactionStates == nil {
 		m.TransactionStates = make([]ListTransactionsResponseTransactionState, n)
 	}

@@ -266,7 +266,7 @@ func (m *MetadataRequest) encode(e *codec.Encoder, b []byte, version int16) []by
 // After an error, which d records, the offset is negative and stays so.
 func (m *MetadataRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 9)
-	n, i := d.ArrayLen(b, i, form|codec.Nullable, 2, "Topics") // 2 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form|codec.Nullable, 2, "Topics") // checks that the input has 2+ bytes per element
 	d.ExpectTopics(n)
 	if n < 0 && version == 0 {
 		return d.NullAt(i, codec.NullWidth(form), "Topics")

@@ -457,7 +457,7 @@ func (m *MetadataResponse) decode(d *codec.Decoder, b []byte, i int, version int
 		m.ThrottleTimeMs = 0
 	}
 
-	n, i := d.ArrayLen(b, i, form, 10, "Brokers") // 10 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 10, "Brokers") // checks that the input has 10+ bytes per element
 	if n > cap(m.Brokers) || m.Brokers == nil {
 		m.Brokers = make([]MetadataResponseBroker, n)
 	}
@@ -526,7 +526,7 @@ func (m *MetadataResponse) decode(d *codec.Decoder, b []byte, i int, version int
 		m.ControllerId = -1
 	}
 
-	n, i = d.ArrayLen(b, i, form, 8, "Topics") // 8 is a lower bound on an element's size
+	n, i = d.ArrayLen(b, i, form, 8, "Topics") // checks that the input has 8+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[MetadataResponseTopic](n, &slabs.metadataResponsePartitionList)
@@ -630,7 +630,7 @@ func (m *MetadataResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int,
 		m.IsInternal = false
 	}
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 18, "Partitions") // 18 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 18, "Partitions") // checks that the input has 18+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.metadataResponsePartitionList.Make(n, remaining, (len(b)-i)/18)
 	} else if n > len(m.Partitions) {
@@ -760,7 +760,7 @@ func (m *MetadataResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int
 	m.IsInternal = b[i] != 0
 	i++
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Partitions") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Partitions") // checks that the input has 18+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.metadataResponsePartitionList.Make(n, remaining, (len(b)-i)/18)
 	} else if n > len(m.Partitions) {

@@ -302,7 +302,7 @@ func (m *OffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, version 
 		m.RetentionTimeMs = -1
 	}
 
-	n, i := d.ArrayLen(b, i, form, 2, "Topics") // 2 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 2, "Topics") // checks that the input has 2+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[OffsetCommitRequestTopic](n, &slabs.offsetCommitRequestPartitionList)
 	} else if n > len(m.Topics) {
@@ -364,7 +364,7 @@ func (m *OffsetCommitRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i i
 	i = d.ClassicString(b, i, &m.Name, "Name")
 	m.TopicId = kwire.UUID{}
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Partitions") // 14 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Partitions") // checks that the input has 14+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.offsetCommitRequestPartitionList.Make(n, remaining, (len(b)-i)/14)
 	}
@@ -445,7 +445,7 @@ func (m *OffsetCommitRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i 
 		i += 16
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Partitions") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Partitions") // checks that the input has 18+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.offsetCommitRequestPartitionList.Make(n, remaining, (len(b)-i)/18)
 	}

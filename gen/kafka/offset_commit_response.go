@@ -213,7 +213,7 @@ func (m *OffsetCommitResponse) decode(d *codec.Decoder, b []byte, i int, version
 		m.ThrottleTimeMs = 0
 	}
 
-	n, i := d.ArrayLen(b, i, form, 2, "Topics") // 2 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 2, "Topics") // checks that the input has 2+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[OffsetCommitResponseTopic](n, &slabs.offsetCommitResponsePartitionList)
@@ -269,7 +269,7 @@ func (m *OffsetCommitResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i 
 	i = d.ClassicString(b, i, &m.Name, "Name")
 	m.TopicId = kwire.UUID{}
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Partitions") // 6 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Partitions") // checks that the input has 6+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.offsetCommitResponsePartitionList.Make(n, remaining, (len(b)-i)/6)
 	}
@@ -335,7 +335,7 @@ func (m *OffsetCommitResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i
 		i += 16
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Partitions") // 7 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Partitions") // checks that the input has 7+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.offsetCommitResponsePartitionList.Make(n, remaining, (len(b)-i)/7)
 	}

@@ -165,7 +165,7 @@ func (m *OffsetDeleteRequest) encode(e *codec.Encoder, b []byte, version int16) 
 func (m *OffsetDeleteRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetDeleteRequestSlabs) int {
 	i = d.ClassicString(b, i, &m.GroupId, "GroupId")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics") // 6 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics") // checks that the input has 6+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[OffsetDeleteRequestTopic](n, &slabs.offsetDeleteRequestPartitionList)
@@ -200,7 +200,7 @@ func (m *OffsetDeleteRequestTopic) encode(e *codec.Encoder, b []byte, version in
 func (m *OffsetDeleteRequestTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetDeleteRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Partitions") // 4 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Partitions") // checks that the input has 4+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.offsetDeleteRequestPartitionList.Make(n, remaining, (len(b)-i)/4)
 	}

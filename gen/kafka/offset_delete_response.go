@@ -185,7 +185,7 @@ func (m *OffsetDeleteResponse) decode(d *codec.Decoder, b []byte, i int, version
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics") // 6 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics") // checks that the input has 6+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[OffsetDeleteResponseTopic](n, &slabs.offsetDeleteResponsePartitionList)
@@ -223,7 +223,7 @@ func (m *OffsetDeleteResponseTopic) encode(e *codec.Encoder, b []byte, version i
 func (m *OffsetDeleteResponseTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetDeleteResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Partitions") // 6 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Partitions") // checks that the input has 6+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.offsetDeleteResponsePartitionList.Make(n, remaining, (len(b)-i)/6)
 	}

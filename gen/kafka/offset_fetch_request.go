@@ -359,7 +359,7 @@ func (m *OffsetFetchRequest) decode(d *codec.Decoder, b []byte, i int, version i
 	if version <= 7 {
 		i = d.String(b, i, form, &m.GroupId, "GroupId")
 
-		n, i = d.ArrayLen(b, i, form|codec.Nullable, 3, "Topics") // 3 is a lower bound on an element's size
+		n, i = d.ArrayLen(b, i, form|codec.Nullable, 3, "Topics") // checks that the input has 3+ bytes per element
 		d.ExpectTopics(n)
 		if n < 0 && version <= 1 {
 			return d.NullAt(i, codec.NullWidth(form), "Topics")
@@ -402,7 +402,7 @@ func (m *OffsetFetchRequest) decode(d *codec.Decoder, b []byte, i int, version i
 		m.GroupId = ""
 		m.Topics = []OffsetFetchRequestTopic{}
 
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "Groups") // 3 is a lower bound on an element's size
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "Groups") // checks that the input has 3+ bytes per element
 		if n > cap(m.Groups) || m.Groups == nil {
 			m.Groups = codec.MakeOuter[OffsetFetchRequestGroup](n, &slabs.offsetFetchRequestTopicsList)
 		} else if n > len(m.Groups) {
@@ -468,7 +468,7 @@ func (m *OffsetFetchRequestGroup) decode(d *codec.Decoder, b []byte, i int, vers
 		m.MemberEpoch = -1
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 2, "Topics") // 2 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 2, "Topics") // checks that the input has 2+ bytes per element
 	if n < 0 {
 		m.Topics = nil
 	} else {

@@ -420,7 +420,7 @@ func (m *OffsetFetchResponse) decode(d *codec.Decoder, b []byte, i int, version 
 	}
 
 	if version <= 7 {
-		n, i = d.ArrayLen(b, i, form, 3, "Topics") // 3 is a lower bound on an element's size
+		n, i = d.ArrayLen(b, i, form, 3, "Topics") // checks that the input has 3+ bytes per element
 		if n > cap(m.Topics) || m.Topics == nil {
 			m.Topics = codec.MakeOuter[OffsetFetchResponseTopic](n, &slabs.offsetFetchResponsePartitionList)
 		} else if n > len(m.Topics) {
@@ -451,7 +451,7 @@ func (m *OffsetFetchResponse) decode(d *codec.Decoder, b []byte, i int, version 
 	}
 
 	if version >= 8 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "Groups") // 5 is a lower bound on an element's size
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "Groups") // checks that the input has 5+ bytes per element
 		if n > cap(m.Groups) || m.Groups == nil {
 			m.Groups = codec.MakeOuter[OffsetFetchResponseGroup](n, &slabs.offsetFetchResponseTopicsList)
 		} else if n > len(m.Groups) {
@@ -508,7 +508,7 @@ func (m *OffsetFetchResponseTopic) encodeClassic(e *codec.Encoder, b []byte, ver
 func (m *OffsetFetchResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 16, "Partitions") // 16 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 16, "Partitions") // checks that the input has 16+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.offsetFetchResponsePartitionList.Make(n, remaining, (len(b)-i)/16)
 	}
@@ -579,7 +579,7 @@ func (m *OffsetFetchResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, ve
 func (m *OffsetFetchResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions") // 20 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions") // checks that the input has 20+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.offsetFetchResponsePartitionList.Make(n, remaining, (len(b)-i)/20)
 	}
@@ -633,7 +633,7 @@ func (m *OffsetFetchResponseGroup) encode(e *codec.Encoder, b []byte, version in
 func (m *OffsetFetchResponseGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 2, "Topics") // 2 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 2, "Topics") // checks that the input has 2+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = slabs.offsetFetchResponseTopicsList.Make(n, remaining, (len(b)-i)/2)
 	} else if n > len(m.Topics) {
@@ -700,7 +700,7 @@ func (m *OffsetFetchResponseTopics) decode(d *codec.Decoder, b []byte, i int, ve
 		i += 16
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions") // 20 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions") // checks that the input has 20+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.offsetFetchResponsePartitionsList.Make(n, remaining, (len(b)-i)/20)
 	}

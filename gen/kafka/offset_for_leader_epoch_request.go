@@ -246,7 +246,7 @@ func (m *OffsetForLeaderEpochRequest) decode(d *codec.Decoder, b []byte, i int, 
 		m.ReplicaId = -2
 	}
 
-	n, i := d.ArrayLen(b, i, form, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 3, "Topics") // checks that the input has 3+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[OffsetForLeaderEpochRequestOffsetForLeaderTopic](n, &slabs.offsetForLeaderEpochRequestOffsetForLeaderPartitionList)
@@ -302,7 +302,7 @@ func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) encodeClassic(e *codec
 func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetForLeaderEpochRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Topic, "Topic")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 12, "Partitions") // 12 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 12, "Partitions") // checks that the input has 12+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.offsetForLeaderEpochRequestOffsetForLeaderPartitionList.Make(n, remaining, (len(b)-i)/12)
 	}
@@ -355,7 +355,7 @@ func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) encodeFlexible(e *code
 func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetForLeaderEpochRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Topic, "Topic")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "Partitions") // 13 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "Partitions") // checks that the input has 13+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.offsetForLeaderEpochRequestOffsetForLeaderPartitionList.Make(n, remaining, (len(b)-i)/13)
 	}

@@ -230,7 +230,7 @@ func (m *OffsetForLeaderEpochResponse) decode(d *codec.Decoder, b []byte, i int,
 	form := codec.FormOf(version >= 4)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ArrayLen(b, i, form, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 3, "Topics") // checks that the input has 3+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[OffsetForLeaderEpochResponseOffsetForLeaderTopicResult](n, &slabs.offsetForLeaderEpochResponseEpochEndOffsetList)
@@ -287,7 +287,7 @@ func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) encodeClassic(e
 func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetForLeaderEpochResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Topic, "Topic")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 18, "Partitions") // 18 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 18, "Partitions") // checks that the input has 18+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.offsetForLeaderEpochResponseEpochEndOffsetList.Make(n, remaining, (len(b)-i)/18)
 	}
@@ -342,7 +342,7 @@ func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) encodeFlexible(
 func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetForLeaderEpochResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Topic, "Topic")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "Partitions") // 19 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "Partitions") // checks that the input has 19+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.offsetForLeaderEpochResponseEpochEndOffsetList.Make(n, remaining, (len(b)-i)/19)
 	}

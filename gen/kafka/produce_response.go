@@ -470,7 +470,7 @@ func (m *ProduceResponse) encodeTags(e *codec.Encoder, b []byte, version int16) 
 // After an error, which d records, the offset is negative and stays so.
 func (m *ProduceResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs) int {
 	form := codec.FormOf(version >= 9)
-	n, i := d.ArrayLen(b, i, form, 2, "Responses") // 2 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 2, "Responses") // checks that the input has 2+ bytes per element
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = codec.MakeOuter[ProduceResponseTopicProduceResponse](n, &slabs.produceResponsePartitionProduceResponseList)
 	} else if n > len(m.Responses) {
@@ -523,7 +523,7 @@ func (m *ProduceResponse) decodeTags(d *codec.Decoder, b []byte, i int, version 
 				continue
 			}
 			found[0], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 11, "NodeEndpoints") // 11 is a lower bound on an element's size
+			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 11, "NodeEndpoints") // checks that the input has 11+ bytes per element
 			if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
 				m.NodeEndpoints = make([]ProduceResponseNodeEndpoint, n)
 			}
@@ -570,7 +570,7 @@ func (m *ProduceResponseTopicProduceResponse) decodeClassic(d *codec.Decoder, b 
 	i = d.ClassicString(b, i, &m.Name, "Name")
 	m.TopicId = kwire.UUID{}
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 22, "PartitionResponses") // 22 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 22, "PartitionResponses") // checks that the input has 22+ bytes per element
 	if n > cap(m.PartitionResponses) || m.PartitionResponses == nil {
 		m.PartitionResponses = slabs.produceResponsePartitionProduceResponseList.Make(n, remaining, (len(b)-i)/22)
 	} else if n > len(m.PartitionResponses) {
@@ -624,7 +624,7 @@ func (m *ProduceResponseTopicProduceResponse) decodeFlexible(d *codec.Decoder, b
 		i += 16
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 33, "PartitionResponses") // 33 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 33, "PartitionResponses") // checks that the input has 33+ bytes per element
 	if n > cap(m.PartitionResponses) || m.PartitionResponses == nil {
 		m.PartitionResponses = slabs.produceResponsePartitionProduceResponseList.Make(n, remaining, (len(b)-i)/33)
 	} else if n > len(m.PartitionResponses) {
@@ -704,7 +704,7 @@ func (m *ProduceResponsePartitionProduceResponse) decodeClassic(d *codec.Decoder
 	}
 
 	if version >= 8 {
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 6, "RecordErrors") // 6 is a lower bound on an element's size
+		n, i = d.ClassicArrayLen(b, i, codec.Classic, 6, "RecordErrors") // checks that the input has 6+ bytes per element
 		if n > cap(m.RecordErrors) || m.RecordErrors == nil {
 			m.RecordErrors = slabs.produceResponseBatchIndexAndErrorMessageList.Make(n, remaining, (len(b)-i)/6)
 		}
@@ -803,7 +803,7 @@ func (m *ProduceResponsePartitionProduceResponse) decodeFlexible(d *codec.Decode
 	m.LogStartOffset = int64(binary.BigEndian.Uint64(p[22:]))
 	i += 30
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "RecordErrors") // 6 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "RecordErrors") // checks that the input has 6+ bytes per element
 	if n > cap(m.RecordErrors) || m.RecordErrors == nil {
 		m.RecordErrors = slabs.produceResponseBatchIndexAndErrorMessageList.Make(n, remaining, (len(b)-i)/6)
 	}

@@ -175,7 +175,7 @@ func (m *ReadShareGroupStateRequest) encode(e *codec.Encoder, b []byte, version 
 func (m *ReadShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[ReadShareGroupStateRequestReadStateData](n, &slabs.readShareGroupStateRequestPartitionDataList)
 	} else if n > len(m.Topics) {
@@ -219,7 +219,7 @@ func (m *ReadShareGroupStateRequestReadStateData) decode(d *codec.Decoder, b []b
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "Partitions") // 9 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "Partitions") // checks that the input has 9+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.readShareGroupStateRequestPartitionDataList.Make(n, remaining, (len(b)-i)/9)
 	}

@@ -218,7 +218,7 @@ func (m *ReadShareGroupStateResponse) encode(e *codec.Encoder, b []byte, version
 // decode starts at b[i], reuses the memory of m, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ReadShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateResponseSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results") // checks that the input has 18+ bytes per element
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = codec.MakeOuter[ReadShareGroupStateResponseReadStateResult](n, &slabs.readShareGroupStateResponsePartitionResultList)
 	} else if n > len(m.Results) {
@@ -254,7 +254,7 @@ func (m *ReadShareGroupStateResponseReadStateResult) decode(d *codec.Decoder, b 
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "Partitions") // 21 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "Partitions") // checks that the input has 21+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.readShareGroupStateResponsePartitionResultList.Make(n, remaining, (len(b)-i)/21)
 	} else if n > len(m.Partitions) {
@@ -326,7 +326,7 @@ func (m *ReadShareGroupStateResponsePartitionResult) decode(d *codec.Decoder, b 
 	m.StartOffset = int64(binary.BigEndian.Uint64(p[4:]))
 	i += 12
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "StateBatches") // 20 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "StateBatches") // checks that the input has 20+ bytes per element
 	if n > cap(m.StateBatches) || m.StateBatches == nil {
 		m.StateBatches = slabs.readShareGroupStateResponseStateBatchList.Make(n, remaining, (len(b)-i)/20)
 	}

@@ -179,7 +179,7 @@ func (m *ReadShareGroupStateSummaryRequest) encode(e *codec.Encoder, b []byte, v
 func (m *ReadShareGroupStateSummaryRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateSummaryRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[ReadShareGroupStateSummaryRequestReadStateSummaryData](n, &slabs.readShareGroupStateSummaryRequestPartitionDataList)
 	} else if n > len(m.Topics) {
@@ -223,7 +223,7 @@ func (m *ReadShareGroupStateSummaryRequestReadStateSummaryData) decode(d *codec.
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "Partitions") // 9 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "Partitions") // checks that the input has 9+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.readShareGroupStateSummaryRequestPartitionDataList.Make(n, remaining, (len(b)-i)/9)
 	}

@@ -198,7 +198,7 @@ func (m *ReadShareGroupStateSummaryResponse) encode(e *codec.Encoder, b []byte, 
 // decode starts at b[i], reuses the memory of m, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ReadShareGroupStateSummaryResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateSummaryResponseSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results") // checks that the input has 18+ bytes per element
 	if n > cap(m.Results) || m.Results == nil {
 		m.Results = codec.MakeOuter[ReadShareGroupStateSummaryResponseReadStateSummaryResult](n, &slabs.readShareGroupStateSummaryResponsePartitionResultList)
 	} else if n > len(m.Results) {
@@ -252,7 +252,7 @@ func (m *ReadShareGroupStateSummaryResponseReadStateSummaryResult) decode(d *cod
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 24, "Partitions") // 24 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 24, "Partitions") // checks that the input has 24+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.readShareGroupStateSummaryResponsePartitionResultList.Make(n, remaining, (len(b)-i)/24)
 	}

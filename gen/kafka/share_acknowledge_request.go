@@ -288,7 +288,7 @@ func (m *ShareAcknowledgeRequest) decode(d *codec.Decoder, b []byte, i int, vers
 		m.IsRenewAck = false
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[ShareAcknowledgeRequestAcknowledgeTopic](n, &slabs.shareAcknowledgeRequestAcknowledgePartitionList)
 	} else if n > len(m.Topics) {
@@ -324,7 +324,7 @@ func (m *ShareAcknowledgeRequestAcknowledgeTopic) decode(d *codec.Decoder, b []b
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Partitions") // 6 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Partitions") // checks that the input has 6+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.shareAcknowledgeRequestAcknowledgePartitionList.Make(n, remaining, (len(b)-i)/6)
 	} else if n > len(m.Partitions) {
@@ -370,7 +370,7 @@ func (m *ShareAcknowledgeRequestAcknowledgePartition) decode(d *codec.Decoder, b
 	m.PartitionIndex = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AcknowledgementBatches") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AcknowledgementBatches") // checks that the input has 18+ bytes per element
 	if n > cap(m.AcknowledgementBatches) || m.AcknowledgementBatches == nil {
 		m.AcknowledgementBatches = slabs.shareAcknowledgeRequestAcknowledgementBatchList.Make(n, remaining, (len(b)-i)/18)
 	} else if n > len(m.AcknowledgementBatches) {

@@ -332,7 +332,7 @@ func (m *ShareAcknowledgeResponse) decode(d *codec.Decoder, b []byte, i int, ver
 		m.AcquisitionLockTimeoutMs = 0
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Responses") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Responses") // checks that the input has 18+ bytes per element
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = codec.MakeOuter[ShareAcknowledgeResponseTopicResponse](n, &slabs.shareAcknowledgeResponsePartitionDataList)
 	} else if n > len(m.Responses) {
@@ -345,7 +345,7 @@ func (m *ShareAcknowledgeResponse) decode(d *codec.Decoder, b []byte, i int, ver
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 11, "NodeEndpoints") // 11 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 11, "NodeEndpoints") // checks that the input has 11+ bytes per element
 	if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
 		m.NodeEndpoints = make([]ShareAcknowledgeResponseNodeEndpoint, n)
 	}
@@ -397,7 +397,7 @@ func (m *ShareAcknowledgeResponseTopicResponse) decode(d *codec.Decoder, b []byt
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 17, "Partitions") // 17 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 17, "Partitions") // checks that the input has 17+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.shareAcknowledgeResponsePartitionDataList.Make(n, remaining, (len(b)-i)/17)
 	}

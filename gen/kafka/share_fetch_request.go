@@ -383,7 +383,7 @@ func (m *ShareFetchRequest) decode(d *codec.Decoder, b []byte, i int, version in
 		m.IsRenewAck = false
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[ShareFetchRequestFetchTopic](n, &slabs.shareFetchRequestFetchPartitionList)
 	} else if n > len(m.Topics) {
@@ -396,7 +396,7 @@ func (m *ShareFetchRequest) decode(d *codec.Decoder, b []byte, i int, version in
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "ForgottenTopicsData") // 18 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "ForgottenTopicsData") // checks that the input has 18+ bytes per element
 	if n > cap(m.ForgottenTopicsData) || m.ForgottenTopicsData == nil {
 		m.ForgottenTopicsData = make([]ShareFetchRequestForgottenTopic, n)
 	} else if n > len(m.ForgottenTopicsData) {
@@ -442,7 +442,7 @@ func (m *ShareFetchRequestFetchTopic) decode(d *codec.Decoder, b []byte, i int, 
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Partitions") // 6 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Partitions") // checks that the input has 6+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.shareFetchRequestFetchPartitionList.Make(n, remaining, (len(b)-i)/6)
 	} else if n > len(m.Partitions) {
@@ -488,7 +488,7 @@ func (m *ShareFetchRequestFetchPartition) decode(d *codec.Decoder, b []byte, i i
 	m.PartitionIndex = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AcknowledgementBatches") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AcknowledgementBatches") // checks that the input has 18+ bytes per element
 	if n > cap(m.AcknowledgementBatches) || m.AcknowledgementBatches == nil {
 		m.AcknowledgementBatches = slabs.shareFetchRequestAcknowledgementBatchList.Make(n, remaining, (len(b)-i)/18)
 	} else if n > len(m.AcknowledgementBatches) {

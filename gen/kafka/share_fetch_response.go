@@ -382,7 +382,7 @@ func (m *ShareFetchResponse) decode(d *codec.Decoder, b []byte, i int, version i
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 	m.AcquisitionLockTimeoutMs, i = d.Int32(b, i, "AcquisitionLockTimeoutMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Responses") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Responses") // checks that the input has 18+ bytes per element
 	if n > cap(m.Responses) || m.Responses == nil {
 		m.Responses = codec.MakeOuter[ShareFetchResponseShareFetchableTopicResponse](n, &slabs.shareFetchResponsePartitionDataList)
 	} else if n > len(m.Responses) {
@@ -395,7 +395,7 @@ func (m *ShareFetchResponse) decode(d *codec.Decoder, b []byte, i int, version i
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 11, "NodeEndpoints") // 11 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 11, "NodeEndpoints") // checks that the input has 11+ bytes per element
 	if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
 		m.NodeEndpoints = make([]ShareFetchResponseNodeEndpoint, n)
 	}
@@ -447,7 +447,7 @@ func (m *ShareFetchResponseShareFetchableTopicResponse) decode(d *codec.Decoder,
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 22, "Partitions") // 22 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 22, "Partitions") // checks that the input has 22+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.shareFetchResponsePartitionDataList.Make(n, remaining, (len(b)-i)/22)
 	} else if n > len(m.Partitions) {
@@ -524,7 +524,7 @@ func (m *ShareFetchResponsePartitionData) decode(d *codec.Decoder, b []byte, i i
 	}
 	i = d.CompactBytes(b, i, codec.Compact, &m.Records, "Records")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "AcquiredRecords") // 19 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "AcquiredRecords") // checks that the input has 19+ bytes per element
 	if n > cap(m.AcquiredRecords) || m.AcquiredRecords == nil {
 		m.AcquiredRecords = slabs.shareFetchResponseAcquiredRecordsList.Make(n, remaining, (len(b)-i)/19)
 	}

@@ -300,7 +300,7 @@ func (m *ShareGroupDescribeResponse) encode(e *codec.Encoder, b []byte, version 
 func (m *ShareGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareGroupDescribeResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups") // 20 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups") // checks that the input has 20+ bytes per element
 	if n > cap(m.Groups) || m.Groups == nil {
 		m.Groups = codec.MakeOuter[ShareGroupDescribeResponseDescribedGroup](n, &slabs.shareGroupDescribeResponseMemberList)
 	} else if n > len(m.Groups) {
@@ -364,7 +364,7 @@ func (m *ShareGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b []
 
 	i = d.CompactString(b, i, &m.AssignorName, "AssignorName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 12, "Members") // 12 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 12, "Members") // checks that the input has 12+ bytes per element
 	if n > cap(m.Members) || m.Members == nil {
 		m.Members = slabs.shareGroupDescribeResponseMemberList.Make(n, remaining, (len(b)-i)/12)
 	} else if n > len(m.Members) {
@@ -436,7 +436,7 @@ func (m *ShareGroupDescribeResponseAssignment) encode(e *codec.Encoder, b []byte
 }
 
 func (m *ShareGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareGroupDescribeResponseSlabs, remaining int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "TopicPartitions") // 19 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "TopicPartitions") // checks that the input has 19+ bytes per element
 	if n > cap(m.TopicPartitions) || m.TopicPartitions == nil {
 		m.TopicPartitions = slabs.shareGroupDescribeResponseTopicPartitionsList.Make(n, remaining, (len(b)-i)/19)
 	} else if n > len(m.TopicPartitions) {

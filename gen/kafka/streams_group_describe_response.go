@@ -773,7 +773,7 @@ func (m *StreamsGroupDescribeResponse) encode(e *codec.Encoder, b []byte, versio
 func (m *StreamsGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups") // 20 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups") // checks that the input has 20+ bytes per element
 	if n > cap(m.Groups) || m.Groups == nil {
 		m.Groups = codec.MakeOuter[StreamsGroupDescribeResponseDescribedGroup](n, &slabs.streamsGroupDescribeResponseMemberList)
 	} else if n > len(m.Groups) {
@@ -865,7 +865,7 @@ func (m *StreamsGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b 
 		i = d.InField(m.Topology.decode(d, b, i, version, slabs, remaining), "Topology")
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 28, "Members") // 28 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 28, "Members") // checks that the input has 28+ bytes per element
 	if n > cap(m.Members) || m.Members == nil {
 		m.Members = slabs.streamsGroupDescribeResponseMemberList.Make(n, remaining, (len(b)-i)/28)
 	} else if n > len(m.Members) {
@@ -931,7 +931,7 @@ func (m *StreamsGroupDescribeResponseTopology) decode(d *codec.Decoder, b []byte
 	m.Epoch = int32(binary.BigEndian.Uint32(b[i:]))
 	i += 4
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 6, "Subtopologies") // 6 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 6, "Subtopologies") // checks that the input has 6+ bytes per element
 	if n < 0 {
 		m.Subtopologies = nil
 	} else {
@@ -982,7 +982,7 @@ func (m *StreamsGroupDescribeResponseSubtopology) decode(d *codec.Decoder, b []b
 	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 2*remaining, "SourceTopics")
 	i = d.Strings(b, i, codec.Compact, &m.RepartitionSinkTopics, &slabs.strings, 2*remaining, "RepartitionSinkTopics")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "StateChangelogTopics") // 9 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "StateChangelogTopics") // checks that the input has 9+ bytes per element
 	if n > cap(m.StateChangelogTopics) || m.StateChangelogTopics == nil {
 		m.StateChangelogTopics = slabs.streamsGroupDescribeResponseTopicInfoList.Make(n, 2*remaining, (len(b)-i)/9)
 	} else if n > len(m.StateChangelogTopics) {
@@ -996,7 +996,7 @@ func (m *StreamsGroupDescribeResponseSubtopology) decode(d *codec.Decoder, b []b
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "RepartitionSourceTopics") // 9 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "RepartitionSourceTopics") // checks that the input has 9+ bytes per element
 	if n > cap(m.RepartitionSourceTopics) || m.RepartitionSourceTopics == nil {
 		m.RepartitionSourceTopics = slabs.streamsGroupDescribeResponseTopicInfoList.Make(n, 2*remaining, (len(b)-i)/9)
 	} else if n > len(m.RepartitionSourceTopics) {
@@ -1091,7 +1091,7 @@ func (m *StreamsGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte, 
 		i = d.InField(m.UserEndpoint.decode(d, b, i, version), "UserEndpoint")
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ClientTags") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ClientTags") // checks that the input has 3+ bytes per element
 	if n > cap(m.ClientTags) || m.ClientTags == nil {
 		m.ClientTags = slabs.streamsGroupDescribeResponseKeyValueList.Make(n, remaining, (len(b)-i)/3)
 	}
@@ -1102,7 +1102,7 @@ func (m *StreamsGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte, 
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "TaskOffsets") // 14 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "TaskOffsets") // checks that the input has 14+ bytes per element
 	if n > cap(m.TaskOffsets) || m.TaskOffsets == nil {
 		m.TaskOffsets = slabs.streamsGroupDescribeResponseTaskOffsetList.Make(n, 2*remaining, (len(b)-i)/14)
 	}
@@ -1113,7 +1113,7 @@ func (m *StreamsGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte, 
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "TaskEndOffsets") // 14 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "TaskEndOffsets") // checks that the input has 14+ bytes per element
 	if n > cap(m.TaskEndOffsets) || m.TaskEndOffsets == nil {
 		m.TaskEndOffsets = slabs.streamsGroupDescribeResponseTaskOffsetList.Make(n, 2*remaining, (len(b)-i)/14)
 	}
@@ -1209,7 +1209,7 @@ func (m *StreamsGroupDescribeResponseAssignment) encode(e *codec.Encoder, b []by
 }
 
 func (m *StreamsGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasks") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasks") // checks that the input has 3+ bytes per element
 	if n > cap(m.ActiveTasks) || m.ActiveTasks == nil {
 		m.ActiveTasks = slabs.streamsGroupDescribeResponseTaskIdsList.Make(n, 3*remaining, (len(b)-i)/3)
 	} else if n > len(m.ActiveTasks) {
@@ -1223,7 +1223,7 @@ func (m *StreamsGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []by
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasks") // 3 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasks") // checks that the input has 3+ bytes per element
 	if n > cap(m.StandbyTasks) || m.StandbyTasks == nil {
 		m.StandbyTasks = slabs.streamsGroupDescribeResponseTaskIdsList.Make(n, 3*remaining, (len(b)-i)/3)
 	} else if n > len(m.StandbyTasks) {
@@ -1237,7 +1237,7 @@ func (m *StreamsGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []by
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasks") // 3 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasks") // checks that the input has 3+ bytes per element
 	if n > cap(m.WarmupTasks) || m.WarmupTasks == nil {
 		m.WarmupTasks = slabs.streamsGroupDescribeResponseTaskIdsList.Make(n, 3*remaining, (len(b)-i)/3)
 	} else if n > len(m.WarmupTasks) {
@@ -1310,7 +1310,7 @@ func (m *StreamsGroupDescribeResponseTopicInfo) decode(d *codec.Decoder, b []byt
 	m.ReplicationFactor = int16(binary.BigEndian.Uint16(p[4:]))
 	i += 6
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "TopicConfigs") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "TopicConfigs") // checks that the input has 3+ bytes per element
 	if n > cap(m.TopicConfigs) || m.TopicConfigs == nil {
 		m.TopicConfigs = slabs.streamsGroupDescribeResponseKeyValueList.Make(n, remaining, (len(b)-i)/3)
 	}
@@ -1343,7 +1343,7 @@ func (m *StreamsGroupDescribeResponseTopologyDescription) encode(e *codec.Encode
 }
 
 func (m *StreamsGroupDescribeResponseTopologyDescription) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Subtopologies") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Subtopologies") // checks that the input has 3+ bytes per element
 	if n > cap(m.Subtopologies) || m.Subtopologies == nil {
 		m.Subtopologies = slabs.streamsGroupDescribeResponseTopologyDescriptionSubtopologyList.Make(n, remaining, (len(b)-i)/3)
 	} else if n > len(m.Subtopologies) {
@@ -1357,7 +1357,7 @@ func (m *StreamsGroupDescribeResponseTopologyDescription) decode(d *codec.Decode
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 15, "GlobalStores") // 15 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 15, "GlobalStores") // checks that the input has 15+ bytes per element
 	if n > cap(m.GlobalStores) || m.GlobalStores == nil {
 		m.GlobalStores = slabs.streamsGroupDescribeResponseTopologyDescriptionGlobalStoreList.Make(n, remaining, (len(b)-i)/15)
 	} else if n > len(m.GlobalStores) {
@@ -1393,7 +1393,7 @@ func (m *StreamsGroupDescribeResponseTopologyDescriptionSubtopology) encode(e *c
 func (m *StreamsGroupDescribeResponseTopologyDescriptionSubtopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Nodes") // 7 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Nodes") // checks that the input has 7+ bytes per element
 	if n > cap(m.Nodes) || m.Nodes == nil {
 		m.Nodes = slabs.streamsGroupDescribeResponseTopologyDescriptionNodeList.Make(n, remaining, (len(b)-i)/7)
 	} else if n > len(m.Nodes) {

@@ -613,7 +613,7 @@ func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int,
 		i = d.InField(m.Topology.decode(d, b, i, version, slabs, 1), "Topology")
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "ActiveTasks") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "ActiveTasks") // checks that the input has 3+ bytes per element
 	if n < 0 {
 		m.ActiveTasks = nil
 	} else {
@@ -630,7 +630,7 @@ func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int,
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "StandbyTasks") // 3 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "StandbyTasks") // checks that the input has 3+ bytes per element
 	if n < 0 {
 		m.StandbyTasks = nil
 	} else {
@@ -647,7 +647,7 @@ func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int,
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "WarmupTasks") // 3 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "WarmupTasks") // checks that the input has 3+ bytes per element
 	if n < 0 {
 		m.WarmupTasks = nil
 	} else {
@@ -674,7 +674,7 @@ func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int,
 		i = d.InField(m.UserEndpoint.decode(d, b, i, version), "UserEndpoint")
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "ClientTags") // 3 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "ClientTags") // checks that the input has 3+ bytes per element
 	if n < 0 {
 		m.ClientTags = nil
 	} else {
@@ -689,7 +689,7 @@ func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int,
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 14, "TaskOffsets") // 14 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 14, "TaskOffsets") // checks that the input has 14+ bytes per element
 	if n < 0 {
 		m.TaskOffsets = nil
 	} else {
@@ -704,7 +704,7 @@ func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int,
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 14, "TaskEndOffsets") // 14 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 14, "TaskEndOffsets") // checks that the input has 14+ bytes per element
 	d.ExpectTopics(n)
 	if n < 0 {
 		m.TaskEndOffsets = nil
@@ -740,7 +740,7 @@ func (m *StreamsGroupHeartbeatRequestTopology) encode(e *codec.Encoder, b []byte
 func (m *StreamsGroupHeartbeatRequestTopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupHeartbeatRequestSlabs, remaining int) int {
 	m.Epoch, i = d.Int32(b, i, "Epoch")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Subtopologies") // 8 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Subtopologies") // checks that the input has 8+ bytes per element
 	if n > cap(m.Subtopologies) || m.Subtopologies == nil {
 		m.Subtopologies = slabs.streamsGroupHeartbeatRequestSubtopologyList.Make(n, remaining, (len(b)-i)/8)
 	} else if n > len(m.Subtopologies) {
@@ -805,7 +805,7 @@ func (m *StreamsGroupHeartbeatRequestSubtopology) decode(d *codec.Decoder, b []b
 	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 3*remaining, "SourceTopics")
 	i = d.Strings(b, i, codec.Compact, &m.SourceTopicRegex, &slabs.strings, 3*remaining, "SourceTopicRegex")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "StateChangelogTopics") // 9 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "StateChangelogTopics") // checks that the input has 9+ bytes per element
 	if n > cap(m.StateChangelogTopics) || m.StateChangelogTopics == nil {
 		m.StateChangelogTopics = slabs.streamsGroupHeartbeatRequestTopicInfoList.Make(n, 2*remaining, (len(b)-i)/9)
 	} else if n > len(m.StateChangelogTopics) {
@@ -821,7 +821,7 @@ func (m *StreamsGroupHeartbeatRequestSubtopology) decode(d *codec.Decoder, b []b
 
 	i = d.Strings(b, i, codec.Compact, &m.RepartitionSinkTopics, &slabs.strings, 3*remaining, "RepartitionSinkTopics")
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "RepartitionSourceTopics") // 9 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "RepartitionSourceTopics") // checks that the input has 9+ bytes per element
 	if n > cap(m.RepartitionSourceTopics) || m.RepartitionSourceTopics == nil {
 		m.RepartitionSourceTopics = slabs.streamsGroupHeartbeatRequestTopicInfoList.Make(n, 2*remaining, (len(b)-i)/9)
 	} else if n > len(m.RepartitionSourceTopics) {
@@ -835,7 +835,7 @@ func (m *StreamsGroupHeartbeatRequestSubtopology) decode(d *codec.Decoder, b []b
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 4, "CopartitionGroups") // 4 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 4, "CopartitionGroups") // checks that the input has 4+ bytes per element
 	if n > cap(m.CopartitionGroups) || m.CopartitionGroups == nil {
 		m.CopartitionGroups = slabs.streamsGroupHeartbeatRequestCopartitionGroupList.Make(n, remaining, (len(b)-i)/4)
 	} else if n > len(m.CopartitionGroups) {
@@ -902,7 +902,7 @@ func (m *StreamsGroupHeartbeatRequestTopicInfo) decode(d *codec.Decoder, b []byt
 	m.ReplicationFactor = int16(binary.BigEndian.Uint16(p[4:]))
 	i += 6
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "TopicConfigs") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "TopicConfigs") // checks that the input has 3+ bytes per element
 	if n > cap(m.TopicConfigs) || m.TopicConfigs == nil {
 		m.TopicConfigs = slabs.streamsGroupHeartbeatRequestKeyValueList.Make(n, remaining, (len(b)-i)/3)
 	}

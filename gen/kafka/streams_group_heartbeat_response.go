@@ -452,7 +452,7 @@ func (m *StreamsGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int
 		m.AcceptableRecoveryLag = -1
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "Status") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "Status") // checks that the input has 3+ bytes per element
 	if n < 0 {
 		m.Status = nil
 	} else {
@@ -477,7 +477,7 @@ func (m *StreamsGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "ActiveTasks") // 3 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "ActiveTasks") // checks that the input has 3+ bytes per element
 	if n < 0 {
 		m.ActiveTasks = nil
 	} else {
@@ -494,7 +494,7 @@ func (m *StreamsGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "StandbyTasks") // 3 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "StandbyTasks") // checks that the input has 3+ bytes per element
 	if n < 0 {
 		m.StandbyTasks = nil
 	} else {
@@ -511,7 +511,7 @@ func (m *StreamsGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "WarmupTasks") // 3 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "WarmupTasks") // checks that the input has 3+ bytes per element
 	if n < 0 {
 		m.WarmupTasks = nil
 	} else {
@@ -535,7 +535,7 @@ func (m *StreamsGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int
 	}
 	m.EndpointInformationEpoch, i = d.Int32(b, i, "EndpointInformationEpoch")
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 7, "PartitionsByUserEndpoint") // 7 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 7, "PartitionsByUserEndpoint") // checks that the input has 7+ bytes per element
 	if n < 0 {
 		m.PartitionsByUserEndpoint = nil
 	} else {
@@ -581,7 +581,7 @@ func (m *StreamsGroupHeartbeatResponseEndpointToPartitions) encode(e *codec.Enco
 func (m *StreamsGroupHeartbeatResponseEndpointToPartitions) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupHeartbeatResponseSlabs, remaining int) int {
 	i = d.InField(m.UserEndpoint.decode(d, b, i, version), "UserEndpoint")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActivePartitions") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActivePartitions") // checks that the input has 3+ bytes per element
 	if n > cap(m.ActivePartitions) || m.ActivePartitions == nil {
 		m.ActivePartitions = slabs.streamsGroupHeartbeatResponseTopicPartitionList.Make(n, 2*remaining, (len(b)-i)/3)
 	} else if n > len(m.ActivePartitions) {
@@ -595,7 +595,7 @@ func (m *StreamsGroupHeartbeatResponseEndpointToPartitions) decode(d *codec.Deco
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyPartitions") // 3 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyPartitions") // checks that the input has 3+ bytes per element
 	if n > cap(m.StandbyPartitions) || m.StandbyPartitions == nil {
 		m.StandbyPartitions = slabs.streamsGroupHeartbeatResponseTopicPartitionList.Make(n, 2*remaining, (len(b)-i)/3)
 	} else if n > len(m.StandbyPartitions) {

@@ -306,7 +306,7 @@ func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription) encode
 }
 
 func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyDescriptionUpdateRequestSlabs, remaining int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Subtopologies") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Subtopologies") // checks that the input has 3+ bytes per element
 	if n > cap(m.Subtopologies) || m.Subtopologies == nil {
 		m.Subtopologies = slabs.streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyList.Make(n, remaining, (len(b)-i)/3)
 	} else if n > len(m.Subtopologies) {
@@ -320,7 +320,7 @@ func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription) decode
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 15, "GlobalStores") // 15 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 15, "GlobalStores") // checks that the input has 15+ bytes per element
 	if n > cap(m.GlobalStores) || m.GlobalStores == nil {
 		m.GlobalStores = slabs.streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreList.Make(n, remaining, (len(b)-i)/15)
 	} else if n > len(m.GlobalStores) {
@@ -356,7 +356,7 @@ func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopol
 func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyDescriptionUpdateRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Nodes") // 7 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Nodes") // checks that the input has 7+ bytes per element
 	if n > cap(m.Nodes) || m.Nodes == nil {
 		m.Nodes = slabs.streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeList.Make(n, remaining, (len(b)-i)/7)
 	} else if n > len(m.Nodes) {

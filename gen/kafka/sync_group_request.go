@@ -243,7 +243,7 @@ func (m *SyncGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int
 		m.ProtocolName = kwire.NullString{}
 	}
 
-	n, i := d.ArrayLen(b, i, form, 3, "Assignments") // 3 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 3, "Assignments") // checks that the input has 3+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Assignments) || m.Assignments == nil {
 		m.Assignments = make([]SyncGroupRequestAssignment, n)

@@ -322,7 +322,7 @@ func (m *TxnOffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, versi
 		m.GroupInstanceId = kwire.NullString{}
 	}
 
-	n, i := d.ArrayLen(b, i, form, 2, "Topics") // 2 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 2, "Topics") // checks that the input has 2+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[TxnOffsetCommitRequestTopic](n, &slabs.txnOffsetCommitRequestPartitionList)
 	} else if n > len(m.Topics) {
@@ -384,7 +384,7 @@ func (m *TxnOffsetCommitRequestTopic) decodeClassic(d *codec.Decoder, b []byte, 
 	i = d.ClassicString(b, i, &m.Name, "Name")
 	m.TopicId = kwire.UUID{}
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Partitions") // 14 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Partitions") // checks that the input has 14+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.txnOffsetCommitRequestPartitionList.Make(n, remaining, (len(b)-i)/14)
 	}
@@ -465,7 +465,7 @@ func (m *TxnOffsetCommitRequestTopic) decodeFlexible(d *codec.Decoder, b []byte,
 		i += 16
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Partitions") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Partitions") // checks that the input has 18+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.txnOffsetCommitRequestPartitionList.Make(n, remaining, (len(b)-i)/18)
 	}

@@ -201,7 +201,7 @@ func (m *TxnOffsetCommitResponse) decode(d *codec.Decoder, b []byte, i int, vers
 	form := codec.FormOf(version >= 3)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ArrayLen(b, i, form, 2, "Topics") // 2 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form, 2, "Topics") // checks that the input has 2+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[TxnOffsetCommitResponseTopic](n, &slabs.txnOffsetCommitResponsePartitionList)
@@ -257,7 +257,7 @@ func (m *TxnOffsetCommitResponseTopic) decodeClassic(d *codec.Decoder, b []byte,
 	i = d.ClassicString(b, i, &m.Name, "Name")
 	m.TopicId = kwire.UUID{}
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Partitions") // 6 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Partitions") // checks that the input has 6+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.txnOffsetCommitResponsePartitionList.Make(n, remaining, (len(b)-i)/6)
 	}
@@ -323,7 +323,7 @@ func (m *TxnOffsetCommitResponseTopic) decodeFlexible(d *codec.Decoder, b []byte
 		i += 16
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Partitions") // 7 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Partitions") // checks that the input has 7+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.txnOffsetCommitResponsePartitionList.Make(n, remaining, (len(b)-i)/7)
 	}

@@ -213,7 +213,7 @@ func (m *UpdateFeaturesRequest) encode(e *codec.Encoder, b []byte, version int16
 func (m *UpdateFeaturesRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.TimeoutMs, i = d.Int32(b, i, "timeoutMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 4, "FeatureUpdates") // 4 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 4, "FeatureUpdates") // checks that the input has 4+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.FeatureUpdates) || m.FeatureUpdates == nil {
 		m.FeatureUpdates = make([]UpdateFeaturesRequestFeatureUpdateKey, n)

@@ -205,7 +205,7 @@ func (m *UpdateFeaturesResponse) decode(d *codec.Decoder, b []byte, i int, versi
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
 	if version <= 1 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "Results") // 5 is a lower bound on an element's size
+		n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "Results") // checks that the input has 5+ bytes per element
 		if n > cap(m.Results) || m.Results == nil {
 			m.Results = make([]UpdateFeaturesResponseUpdatableFeatureResult, n)
 		}

@@ -225,7 +225,7 @@ func (m *UpdateRaftVoterRequest) decode(d *codec.Decoder, b []byte, i int, versi
 	m.VoterId, i = d.Int32(b, i, "VoterId")
 	m.VoterDirectoryId, i = d.UUID(b, i, "VoterDirectoryId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Listeners") // 5 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Listeners") // checks that the input has 5+ bytes per element
 	if n > cap(m.Listeners) || m.Listeners == nil {
 		m.Listeners = make([]UpdateRaftVoterRequestListener, n)
 	}

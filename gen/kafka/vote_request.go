@@ -222,7 +222,7 @@ func (m *VoteRequest) decode(d *codec.Decoder, b []byte, i int, version int16, s
 		m.VoterId = -1
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[VoteRequestTopicData](n, &slabs.voteRequestPartitionDataList)
@@ -284,7 +284,7 @@ func (m *VoteRequestTopicData) encode(e *codec.Encoder, b []byte, version int16)
 func (m *VoteRequestTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *voteRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 25, "Partitions") // 25 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 25, "Partitions") // checks that the input has 25+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.voteRequestPartitionDataList.Make(n, remaining, (len(b)-i)/25)
 	}

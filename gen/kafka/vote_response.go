@@ -248,7 +248,7 @@ func (m *VoteResponse) encodeTags(e *codec.Encoder, b []byte, version int16) []b
 func (m *VoteResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *voteResponseSlabs) int {
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[VoteResponseTopicData](n, &slabs.voteResponsePartitionDataList)
 	} else if n > len(m.Topics) {
@@ -284,7 +284,7 @@ func (m *VoteResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int
 				continue
 			}
 			found[0], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 8, "NodeEndpoints") // 8 is a lower bound on an element's size
+			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 8, "NodeEndpoints") // checks that the input has 8+ bytes per element
 			d.ExpectTopics(n)
 			if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
 				m.NodeEndpoints = make([]VoteResponseNodeEndpoint, n)
@@ -337,7 +337,7 @@ func (m *VoteResponseTopicData) encode(e *codec.Encoder, b []byte, version int16
 func (m *VoteResponseTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *voteResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 16, "Partitions") // 16 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 16, "Partitions") // checks that the input has 16+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.voteResponsePartitionDataList.Make(n, remaining, (len(b)-i)/16)
 	}

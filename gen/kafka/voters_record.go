@@ -195,7 +195,7 @@ func (m *VotersRecord) encode(e *codec.Encoder, b []byte, version int16) []byte 
 func (m *VotersRecord) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *votersRecordSlabs) int {
 	m.Version, i = d.Int16(b, i, "Version")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 27, "Voters") // 27 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 27, "Voters") // checks that the input has 27+ bytes per element
 	if n > cap(m.Voters) || m.Voters == nil {
 		m.Voters = codec.MakeOuter[VotersRecordVoter](n, &slabs.votersRecordEndpointList)
 	} else if n > len(m.Voters) {
@@ -242,7 +242,7 @@ func (m *VotersRecordVoter) decode(d *codec.Decoder, b []byte, i int, version in
 	m.VoterDirectoryId = kwire.UUID(p[4:])
 	i += 20
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Endpoints") // 5 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Endpoints") // checks that the input has 5+ bytes per element
 	if n > cap(m.Endpoints) || m.Endpoints == nil {
 		m.Endpoints = slabs.votersRecordEndpointList.Make(n, remaining, (len(b)-i)/5)
 	}

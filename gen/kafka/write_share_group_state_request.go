@@ -245,7 +245,7 @@ func (m *WriteShareGroupStateRequest) encode(e *codec.Encoder, b []byte, version
 func (m *WriteShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeShareGroupStateRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // 18 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = codec.MakeOuter[WriteShareGroupStateRequestWriteStateData](n, &slabs.writeShareGroupStateRequestPartitionDataList)
 	} else if n > len(m.Topics) {
@@ -281,7 +281,7 @@ func (m *WriteShareGroupStateRequestWriteStateData) decode(d *codec.Decoder, b [
 	m.TopicId = kwire.UUID(b[i:])
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 22, "Partitions") // 22 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 22, "Partitions") // checks that the input has 22+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.writeShareGroupStateRequestPartitionDataList.Make(n, remaining, (len(b)-i)/22)
 	} else if n > len(m.Partitions) {
@@ -351,7 +351,7 @@ func (m *WriteShareGroupStateRequestPartitionData) decode(d *codec.Decoder, b []
 		m.DeliveryCompleteCount = -1
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "StateBatches") // 20 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "StateBatches") // checks that the input has 20+ bytes per element
 	if n > cap(m.StateBatches) || m.StateBatches == nil {
 		m.StateBatches = slabs.writeShareGroupStateRequestStateBatchList.Make(n, remaining, (len(b)-i)/20)
 	}

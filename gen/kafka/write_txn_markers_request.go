@@ -190,7 +190,7 @@ func (m *WriteTxnMarkersRequest) encode(e *codec.Encoder, b []byte, version int1
 // decode starts at b[i], reuses the memory of m, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *WriteTxnMarkersRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeTxnMarkersRequestSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 17, "Markers") // 17 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 17, "Markers") // checks that the input has 17+ bytes per element
 	if n > cap(m.Markers) || m.Markers == nil {
 		m.Markers = codec.MakeOuter[WriteTxnMarkersRequestWritableTxnMarker](n, &slabs.writeTxnMarkersRequestWritableTxnMarkerTopicList)
 	} else if n > len(m.Markers) {
@@ -241,7 +241,7 @@ func (m *WriteTxnMarkersRequestWritableTxnMarker) decode(d *codec.Decoder, b []b
 	m.TransactionResult = p[10] != 0
 	i += 11
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = slabs.writeTxnMarkersRequestWritableTxnMarkerTopicList.Make(n, remaining, (len(b)-i)/3)
 	} else if n > len(m.Topics) {

@@ -190,7 +190,7 @@ func (m *WriteTxnMarkersResponse) encode(e *codec.Encoder, b []byte, version int
 // decode starts at b[i], reuses the memory of m, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *WriteTxnMarkersResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeTxnMarkersResponseSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 10, "Markers") // 10 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 10, "Markers") // checks that the input has 10+ bytes per element
 	if n > cap(m.Markers) || m.Markers == nil {
 		m.Markers = codec.MakeOuter[WriteTxnMarkersResponseWritableTxnMarkerResult](n, &slabs.writeTxnMarkersResponseWritableTxnMarkerTopicResultList)
 	} else if n > len(m.Markers) {
@@ -226,7 +226,7 @@ func (m *WriteTxnMarkersResponseWritableTxnMarkerResult) decode(d *codec.Decoder
 	m.ProducerId = int64(binary.BigEndian.Uint64(b[i:]))
 	i += 8
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
 		m.Topics = slabs.writeTxnMarkersResponseWritableTxnMarkerTopicResultList.Make(n, remaining, (len(b)-i)/3)
 	} else if n > len(m.Topics) {
@@ -270,7 +270,7 @@ func (m *WriteTxnMarkersResponseWritableTxnMarkerTopicResult) encode(e *codec.En
 func (m *WriteTxnMarkersResponseWritableTxnMarkerTopicResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeTxnMarkersResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Partitions") // 7 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Partitions") // checks that the input has 7+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
 		m.Partitions = slabs.writeTxnMarkersResponseWritableTxnMarkerPartitionResultList.Make(n, remaining, (len(b)-i)/7)
 	}

@@ -150,7 +150,7 @@ func (m *ClientQuotaRecord) encode(e *codec.Encoder, b []byte, version int16) []
 // decode starts at b[i], reuses the memory of m, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ClientQuotaRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Entity") // 3 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Entity") // checks that the input has 3+ bytes per element
 	if n > cap(m.Entity) || m.Entity == nil {
 		m.Entity = make([]ClientQuotaRecordEntityData, n)
 	}

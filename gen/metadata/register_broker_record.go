@@ -357,7 +357,7 @@ func (m *RegisterBrokerRecord) decode(d *codec.Decoder, b []byte, i int, version
 	m.IncarnationId, i = d.UUID(b, i, "IncarnationId")
 	m.BrokerEpoch, i = d.Int64(b, i, "BrokerEpoch")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "EndPoints") // 7 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "EndPoints") // checks that the input has 7+ bytes per element
 	if n > cap(m.EndPoints) || m.EndPoints == nil {
 		m.EndPoints = make([]RegisterBrokerRecordBrokerEndpoint, n)
 	}
@@ -382,7 +382,7 @@ func (m *RegisterBrokerRecord) decode(d *codec.Decoder, b []byte, i int, version
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Features") // 6 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Features") // checks that the input has 6+ bytes per element
 	if n > cap(m.Features) || m.Features == nil {
 		m.Features = make([]RegisterBrokerRecordBrokerFeature, n)
 	}

@@ -239,7 +239,7 @@ func (m *RegisterControllerRecord) decode(d *codec.Decoder, b []byte, i int, ver
 	m.IncarnationId, i = d.UUID(b, i, "IncarnationId")
 	m.ZkMigrationReady, i = d.Bool(b, i, "ZkMigrationReady")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "EndPoints") // 7 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "EndPoints") // checks that the input has 7+ bytes per element
 	if n > cap(m.EndPoints) || m.EndPoints == nil {
 		m.EndPoints = make([]RegisterControllerRecordControllerEndpoint, n)
 	}
@@ -264,7 +264,7 @@ func (m *RegisterControllerRecord) decode(d *codec.Decoder, b []byte, i int, ver
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Features") // 6 is a lower bound on an element's size
+	n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Features") // checks that the input has 6+ bytes per element
 	d.ExpectTopics(n)
 	if n > cap(m.Features) || m.Features == nil {
 		m.Features = make([]RegisterControllerRecordControllerFeature, n)

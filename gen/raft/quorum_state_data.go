@@ -225,7 +225,7 @@ func (m *QuorumStateData) decode(d *codec.Decoder, b []byte, i int, version int1
 		m.VotedDirectoryId = kwire.UUID{}
 		m.AppliedOffset, i = d.Int64(b, i, "AppliedOffset")
 
-		n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 5, "CurrentVoters") // 5 is a lower bound on an element's size
+		n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 5, "CurrentVoters") // checks that the input has 5+ bytes per element
 		if n < 0 {
 			m.CurrentVoters = nil
 		} else {

@@ -221,7 +221,7 @@ func (m *ShareSnapshotValue) decode(d *codec.Decoder, b []byte, i int, version i
 	m.CreateTimestamp, i = d.Int64(b, i, "CreateTimestamp")
 	m.WriteTimestamp, i = d.Int64(b, i, "WriteTimestamp")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "StateBatches") // 20 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "StateBatches") // checks that the input has 20+ bytes per element
 	if n > cap(m.StateBatches) || m.StateBatches == nil {
 		m.StateBatches = make([]ShareSnapshotValueStateBatch, n)
 	}

@@ -195,7 +195,7 @@ func (m *ShareUpdateValue) decode(d *codec.Decoder, b []byte, i int, version int
 	m.LeaderEpoch, i = d.Int32(b, i, "LeaderEpoch")
 	m.StartOffset, i = d.Int64(b, i, "StartOffset")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "StateBatches") // 20 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "StateBatches") // checks that the input has 20+ bytes per element
 	if n > cap(m.StateBatches) || m.StateBatches == nil {
 		m.StateBatches = make([]ShareUpdateValueStateBatch, n)
 	}

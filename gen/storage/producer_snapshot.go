@@ -159,7 +159,7 @@ func (m *ProducerSnapshot) encode(e *codec.Encoder, b []byte, version int16) []b
 func (m *ProducerSnapshot) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Crc, i = d.Uint32(b, i, "Crc")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 46, "ProducerEntries") // 46 is a lower bound on an element's size
+	n, i := d.ClassicArrayLen(b, i, codec.Classic, 46, "ProducerEntries") // checks that the input has 46+ bytes per element
 	if n > cap(m.ProducerEntries) || m.ProducerEntries == nil {
 		m.ProducerEntries = make([]ProducerSnapshotProducerEntry, n)
 	}

@@ -237,7 +237,7 @@ func (m *RemoteLogSegmentMetadataSnapshotRecord) decode(d *codec.Decoder, b []by
 	m.MaxTimestampMs, i = d.Int64(b, i, "MaxTimestampMs")
 	m.EventTimestampMs, i = d.Int64(b, i, "EventTimestampMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "SegmentLeaderEpochs") // 13 is a lower bound on an element's size
+	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "SegmentLeaderEpochs") // checks that the input has 13+ bytes per element
 	if n > cap(m.SegmentLeaderEpochs) || m.SegmentLeaderEpochs == nil {
 		m.SegmentLeaderEpochs = make([]RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry, n)
 	}

@@ -433,7 +433,7 @@ func (m *SubscriptionInfoData) decode(d *codec.Decoder, b []byte, i int, version
 	m.ProcessId, i = d.UUID(b, i, "processId")
 
 	if version <= 6 {
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 8, "prevTasks") // 8 is a lower bound on an element's size
+		n, i = d.ClassicArrayLen(b, i, codec.Classic, 8, "prevTasks") // checks that the input has 8+ bytes per element
 		if n > cap(m.PrevTasks) || m.PrevTasks == nil {
 			m.PrevTasks = make([]SubscriptionInfoDataTaskId, n)
 		}
@@ -444,7 +444,7 @@ func (m *SubscriptionInfoData) decode(d *codec.Decoder, b []byte, i int, version
 			}
 		}
 
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 8, "standbyTasks") // 8 is a lower bound on an element's size
+		n, i = d.ClassicArrayLen(b, i, codec.Classic, 8, "standbyTasks") // checks that the input has 8+ bytes per element
 		if n > cap(m.StandbyTasks) || m.StandbyTasks == nil {
 			m.StandbyTasks = make([]SubscriptionInfoDataTaskId, n)
 		}
@@ -466,7 +466,7 @@ func (m *SubscriptionInfoData) decode(d *codec.Decoder, b []byte, i int, version
 	}
 
 	if version >= 7 {
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 4, "taskOffsetSums") // 4 is a lower bound on an element's size
+		n, i = d.ClassicArrayLen(b, i, codec.Classic, 4, "taskOffsetSums") // checks that the input has 4+ bytes per element
 		d.ExpectTopics(n)
 		if n > cap(m.TaskOffsetSums) || m.TaskOffsetSums == nil {
 			m.TaskOffsetSums = codec.MakeOuter[SubscriptionInfoDataTaskOffsetSum](n, &slabs.subscriptionInfoDataPartitionToOffsetSumList)
@@ -495,7 +495,7 @@ func (m *SubscriptionInfoData) decode(d *codec.Decoder, b []byte, i int, version
 	}
 
 	if version >= 11 {
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 8, "clientTags") // 8 is a lower bound on an element's size
+		n, i = d.ClassicArrayLen(b, i, codec.Classic, 8, "clientTags") // checks that the input has 8+ bytes per element
 		if n > cap(m.ClientTags) || m.ClientTags == nil {
 			m.ClientTags = make([]SubscriptionInfoDataClientTag, n)
 		}
@@ -600,7 +600,7 @@ func (m *SubscriptionInfoDataTaskOffsetSum) decode(d *codec.Decoder, b []byte, i
 		m.OffsetSum = 0
 		m.NamedTopology = kwire.StringOf("")
 
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 12, "partitionToOffsetSum") // 12 is a lower bound on an element's size
+		n, i = d.ClassicArrayLen(b, i, codec.Classic, 12, "partitionToOffsetSum") // checks that the input has 12+ bytes per element
 		if n > cap(m.PartitionToOffsetSum) || m.PartitionToOffsetSum == nil {
 			m.PartitionToOffsetSum = slabs.subscriptionInfoDataPartitionToOffsetSumList.Make(n, remaining, (len(b)-i)/12)
 		}

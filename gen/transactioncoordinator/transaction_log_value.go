@@ -329,7 +329,7 @@ func (m *TransactionLogValue) decode(d *codec.Decoder, b []byte, i int, version 
 		m.NextProducerEpoch = -1
 	}
 
-	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "TransactionPartitions") // 3 is a lower bound on an element's size
+	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "TransactionPartitions") // checks that the input has 3+ bytes per element
 	d.ExpectTopics(n)
 	if n < 0 {
 		m.TransactionPartitions = nil
