@@ -20,8 +20,9 @@ import (
 // another addition to the list.
 //
 // It misses a write after "req := newRequest()", because it cannot tell whether that helper
-// reserved room for all elements; see mayReserve. It can also miss a map of pointers,
-// especially in a loop over another map; see mayRevisit.
+// reserved room for all elements; see mayReserve. It can also miss a write through a map of
+// pointers, especially in a loop over another map, if the pointer is copied to another variable,
+// or if a condition or a call may skip the write; see mayRevisit.
 func (c *checker) checkStale(add *ast.CallExpr, list ast.Expr) {
 	if c.constructed(add) == nil {
 		return // the user's own structs can embed pointers, which do not move

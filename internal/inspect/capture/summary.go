@@ -43,7 +43,8 @@ func (c *Call) Latency() (time.Duration, bool) {
 	return c.ResponseTime.Sub(c.Time), true
 }
 
-// Summary describes the call in one line.
+// Summary describes the call in one line. A call with a truncated response counts as answered, and is
+// marked as incomplete, if the capture has the start of its connection or an earlier whole response on it.
 func (c *Call) Summary(catalog *layout.Catalog) string {
 	at := "no time"
 	if !c.Time.IsZero() {
