@@ -9,7 +9,8 @@ import (
 	"github.com/kgen-go/kgen/internal/text/phrase"
 )
 
-// MaxSearched limits the bytes for which other readings are tried only to give advice.
+// MaxSearched limits the bytes for which other readings are tried only to give advice,
+// because such a search tries every version.
 const MaxSearched = 64 << 10
 
 const aPrefix = "a prefix, the version or type of the message"
