@@ -23,8 +23,10 @@ func TestOnlyASiteIsReplaced(t *testing.T) {
 		refused bool
 	}{
 		{name: "no directory"},
-		{name: "earlier site", files: []string{"index.html", "toc.html"}},
+		{name: "earlier site", files: []string{"index.html", marker}},
 		{name: "other files", files: []string{"index.html"}, refused: true},
+		{name: "another book", files: []string{"index.html", "toc.html"}, refused: true},
+		{name: "site in its own repository", files: []string{"index.html", marker, ".git/HEAD"}, refused: true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			dir := filepath.Join(t.TempDir(), "site")

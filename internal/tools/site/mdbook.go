@@ -41,6 +41,12 @@ main { overflow-wrap: break-word; }
 table { margin-inline: 0; }
 `
 
+// marker is the file by which a later run recognizes the site. mdBook copies it from the book.
+const (
+	marker     = "kgen-site.txt"
+	markerText = "make site wrote this directory, and deletes everything in it on the next run.\n"
+)
+
 const installHint = `The site needs mdBook 0.5. Install it with one of these commands:
 
 	micromamba create -p "$HOME/mdbook" -c conda-forge mdbook=0.5
@@ -70,7 +76,7 @@ func build(program string, files map[string]string, dir string) error {
 	}
 	defer os.RemoveAll(input)
 
-	contents := map[string]string{"book.toml": config, "site.css": style}
+	contents := map[string]string{"book.toml": config, "site.css": style, "src/" + marker: markerText}
 	for name, content := range files {
 		contents["src/"+name] = content
 	}
