@@ -17,10 +17,10 @@ const (
 	// ListOffsets and continue from there.
 	OffsetOutOfRange Code = 1
 
-	// CorruptMessage is CORRUPT_MESSAGE, retriable. A record batch has a wrong
-	// checksum, or the broker cannot accept its content, for example because a
-	// record in a compacted topic has no key. Send or fetch it again. If this does
-	// not help, the data itself is invalid.
+	// CorruptMessage is CORRUPT_MESSAGE, retriable. A record batch is malformed or
+	// has a wrong checksum. Send or fetch it again. If this does not help, the
+	// data itself is invalid. Old brokers also use this code instead of
+	// INVALID_RECORD, for example for a record without a key in a compacted topic.
 	CorruptMessage Code = 2
 
 	// UnknownTopicOrPartition is UNKNOWN_TOPIC_OR_PARTITION, retriable. The broker
@@ -55,9 +55,9 @@ const (
 	BrokerNotAvailable Code = 8
 
 	// ReplicaNotAvailable is REPLICA_NOT_AVAILABLE, retriable. A replica is not
-	// available at the moment, for example in DescribeLogDirs, or because a broker
-	// in the metadata is down. Refresh the metadata. Reading and writing are not
-	// affected.
+	// available at the moment, for example in AlterReplicaLogDirs, or because a
+	// broker in the metadata is down. Refresh the metadata. Reading and writing
+	// are not affected.
 	ReplicaNotAvailable Code = 9
 
 	// MessageTooLarge is MESSAGE_TOO_LARGE. A record batch is larger than
@@ -139,7 +139,8 @@ const (
 
 	// UnknownMemberId is UNKNOWN_MEMBER_ID. The group has no member with this ID,
 	// usually because the member has missed its heartbeats and was removed. Rejoin
-	// as a new member.
+	// as a new member. An OffsetCommit from outside the group gets this code while
+	// the group has members; stop them first.
 	UnknownMemberId Code = 25
 
 	// InvalidSessionTimeout is INVALID_SESSION_TIMEOUT. The session timeout of the
@@ -233,13 +234,15 @@ const (
 
 	// PolicyViolation is POLICY_VIOLATION. A policy of the broker forbids the
 	// operation, for example for the creation of topics. The error message
-	// explains the reason.
+	// explains the reason. DeleteRecords returns this code for a topic whose
+	// cleanup.policy is only compact.
 	PolicyViolation Code = 44
 
-	// OutOfOrderSequenceNumber is OUT_OF_ORDER_SEQUENCE_NUMBER. An earlier batch
-	// of the idempotent producer is missing, because there is a gap between the
-	// sequence numbers. The producer cannot just continue: it needs a new epoch or
-	// must report lost records.
+	// OutOfOrderSequenceNumber is OUT_OF_ORDER_SEQUENCE_NUMBER. The batch of the
+	// idempotent producer does not have the next sequence number: an earlier batch
+	// is missing, or this one is a duplicate that the broker no longer remembers.
+	// The producer cannot just continue: it needs a new epoch or must report lost
+	// records.
 	OutOfOrderSequenceNumber Code = 45
 
 	// DuplicateSequenceNumber is DUPLICATE_SEQUENCE_NUMBER. The broker has already
@@ -255,7 +258,8 @@ const (
 
 	// InvalidTxnState is INVALID_TXN_STATE. The operation is not allowed in the
 	// current state of the transaction, for example a commit without a
-	// transaction. Close the producer and correct the application.
+	// transaction, or after the transaction has timed out. Close the producer and
+	// correct the application.
 	InvalidTxnState Code = 48
 
 	// InvalidProducerIdMapping is INVALID_PRODUCER_ID_MAPPING. The producer ID
@@ -264,8 +268,8 @@ const (
 	InvalidProducerIdMapping Code = 49
 
 	// InvalidTransactionTimeout is INVALID_TRANSACTION_TIMEOUT. The transaction
-	// timeout in InitProducerId is longer than transaction.max.timeout.ms of the
-	// broker. Use a shorter timeout.
+	// timeout in InitProducerId is not positive, or longer than
+	// transaction.max.timeout.ms of the broker. Set a timeout within these limits.
 	InvalidTransactionTimeout Code = 50
 
 	// ConcurrentTransactions is CONCURRENT_TRANSACTIONS, retriable. The
@@ -281,7 +285,8 @@ const (
 
 	// TransactionalIdAuthorizationFailed is TRANSACTIONAL_ID_AUTHORIZATION_FAILED.
 	// The client is not authorized to use the transactional ID. Grant the missing
-	// ACL. The producer cannot continue without it.
+	// ACL. The producer cannot continue without it. Produce also returns this code
+	// if a batch is transactional but TransactionalId is null.
 	TransactionalIdAuthorizationFailed Code = 53
 
 	// SecurityDisabled is SECURITY_DISABLED. The broker has no authorizer, so it
@@ -333,9 +338,9 @@ const (
 	DelegationTokenOwnerMismatch Code = 63
 
 	// DelegationTokenRequestNotAllowed is DELEGATION_TOKEN_REQUEST_NOT_ALLOWED.
-	// Delegation tokens cannot be requested on a connection that was authenticated
-	// with a delegation token. Use another SASL mechanism or TLS client
-	// authentication.
+	// Delegation tokens cannot be requested on a connection that is not
+	// authenticated, or that was authenticated with a delegation token. Use SASL
+	// without a token, or TLS client authentication.
 	DelegationTokenRequestNotAllowed Code = 64
 
 	// DelegationTokenAuthorizationFailed is DELEGATION_TOKEN_AUTHORIZATION_FAILED.
@@ -456,11 +461,13 @@ const (
 
 	// ThrottlingQuotaExceeded is THROTTLING_QUOTA_EXCEEDED, retriable. The client
 	// has exceeded the quota for changes to topics and partitions. Wait for the
-	// throttle time in the response and retry.
+	// throttle time in the response and retry. A telemetry request gets this code
+	// if it comes before the push interval is over.
 	ThrottlingQuotaExceeded Code = 89
 
 	// ProducerFenced is PRODUCER_FENCED. Another producer with the same
-	// transactional ID has replaced this one. Close this producer.
+	// transactional ID has replaced this one, or the coordinator has aborted its
+	// transaction after a timeout. Close this producer.
 	ProducerFenced Code = 90
 
 	// ResourceNotFound is RESOURCE_NOT_FOUND. The resource in the request does not
@@ -598,8 +605,8 @@ const (
 	TelemetryTooLarge Code = 118
 
 	// InvalidRegistration is INVALID_REGISTRATION. The controller rejected the
-	// registration of the broker, for example because its features or directories
-	// do not match the cluster. Correct the broker's configuration.
+	// registration of the broker, for example because one of its directory IDs
+	// belongs to another broker. Correct the broker's configuration.
 	InvalidRegistration Code = 119
 
 	// TransactionAbortable is TRANSACTION_ABORTABLE. The current transaction has
@@ -698,14 +705,14 @@ var meanings = [...]string{
 	"The broker had an unexpected failure, often because of a bug. Check the broker's log. Retry only if the request is idempotent.",
 	"The operation was successful.",
 	"A fetch request asks for an offset before the start or after the end of the log. Find a valid offset with ListOffsets and continue from there.",
-	"A record batch has a wrong checksum, or the broker cannot accept its content, for example because a record in a compacted topic has no key. Send or fetch it again. If this does not help, the data itself is invalid.",
+	"A record batch is malformed or has a wrong checksum. Send or fetch it again. If this does not help, the data itself is invalid. Old brokers also use this code instead of INVALID_RECORD, for example for a record without a key in a compacted topic.",
 	"The broker does not have the topic or partition. It may not exist, may have been deleted, or may be so new that the broker does not know it yet. Refresh the metadata and retry for a limited time.",
 	"The size limit in a fetch request is invalid, for example negative. Correct the client's configuration.",
 	"The partition has no leader at the moment, usually because an election is in progress or the topic is new. Back off, refresh the metadata and retry.",
 	"The broker is not the leader of the partition, and not a follower that can serve the request either. Refresh the metadata and send the request to the current leader.",
 	"The broker could not complete the operation in time, for example because too few replicas acknowledged a write. Retry, but note that the operation may still have succeeded.",
 	"The node cannot serve the request, for example because a KRaft controller is shutting down. Try another node. Clients rarely see this code today.",
-	"A replica is not available at the moment, for example in DescribeLogDirs, or because a broker in the metadata is down. Refresh the metadata. Reading and writing are not affected.",
+	"A replica is not available at the moment, for example in AlterReplicaLogDirs, or because a broker in the metadata is down. Refresh the metadata. Reading and writing are not affected.",
 	"A record batch is larger than max.message.bytes of the topic or message.max.bytes of the broker. Split the batch or increase the limit. Retrying does not help.",
 	"A request between nodes of the cluster contains the epoch of a former controller. The sender must find the current controller. Clients do not see this code.",
 	"The metadata of an offset commit is longer than offset.metadata.max.bytes. Shorten it and commit again.",
@@ -721,7 +728,7 @@ var meanings = [...]string{
 	"The generation or member epoch in the request is not the current one of the group. The member must rejoin the group. An offset commit with this code was not stored.",
 	"The group has no protocol that all its members support, or the member has a different protocol type from the group's, or no protocols at all. Configure all members in the same way.",
 	"The group ID is empty or not allowed for this operation. Set a valid group.id.",
-	"The group has no member with this ID, usually because the member has missed its heartbeats and was removed. Rejoin as a new member.",
+	"The group has no member with this ID, usually because the member has missed its heartbeats and was removed. Rejoin as a new member. An OffsetCommit from outside the group gets this code while the group has members; stop them first.",
 	"The session timeout of the member is outside the limits of the broker. Choose a value from group.min.session.timeout.ms to group.max.session.timeout.ms.",
 	"The group is rebalancing, so the member will lose its current assignment. Finish the current work and send JoinGroup again.",
 	"The offset commit is too large for a record in the offsets topic. Commit fewer partitions at a time, or less metadata.",
@@ -740,16 +747,16 @@ var meanings = [...]string{
 	"Only the active controller can execute the request, and this node is not the active controller. Find the controller and send the request there.",
 	"The request can be decoded, but its values are missing, invalid or contradictory. Correct the client. The broker's log may contain the reason.",
 	"The topic uses an old record format that does not support the request, such as a search by timestamp. This only happens with formats before v2.",
-	"A policy of the broker forbids the operation, for example for the creation of topics. The error message explains the reason.",
-	"An earlier batch of the idempotent producer is missing, because there is a gap between the sequence numbers. The producer cannot just continue: it needs a new epoch or must report lost records.",
+	"A policy of the broker forbids the operation, for example for the creation of topics. The error message explains the reason. DeleteRecords returns this code for a topic whose cleanup.policy is only compact.",
+	"The batch of the idempotent producer does not have the next sequence number: an earlier batch is missing, or this one is a duplicate that the broker no longer remembers. The producer cannot just continue: it needs a new epoch or must report lost records.",
 	"The broker has already stored a batch with this sequence number, but does not remember its offset. Treat the write as successful.",
 	"The producer epoch in the request is older than the current one. A transactional producer can abort the transaction and continue with a new epoch, unless another instance has replaced it.",
-	"The operation is not allowed in the current state of the transaction, for example a commit without a transaction. Close the producer and correct the application.",
+	"The operation is not allowed in the current state of the transaction, for example a commit without a transaction, or after the transaction has timed out. Close the producer and correct the application.",
 	"The producer ID does not belong to the transactional ID, usually because the transactional ID has expired. Initialize the producer again to get a valid producer ID.",
-	"The transaction timeout in InitProducerId is longer than transaction.max.timeout.ms of the broker. Use a shorter timeout.",
+	"The transaction timeout in InitProducerId is not positive, or longer than transaction.max.timeout.ms of the broker. Set a timeout within these limits.",
 	"The coordinator is still completing the previous transaction or another change for this transactional ID. Back off and retry.",
 	"A transaction coordinator was replaced by a newer one while it was writing transaction markers. Only brokers see this code, and the old coordinator stops.",
-	"The client is not authorized to use the transactional ID. Grant the missing ACL. The producer cannot continue without it.",
+	"The client is not authorized to use the transactional ID. Grant the missing ACL. The producer cannot continue without it. Produce also returns this code if a batch is transactional but TransactionalId is null.",
 	"The broker has no authorizer, so it has no ACLs. Configure an authorizer if you need ACLs.",
 	"The broker did not execute this part of the request because another part has failed. Correct the other part and send this part again.",
 	"The log directory of the partition is offline because of a disk error. Refresh the metadata and use the new leader on another broker.",
@@ -760,7 +767,7 @@ var meanings = [...]string{
 	"Delegation tokens are disabled because the broker has no secret key for them. Set delegation.token.secret.key to use tokens.",
 	"The delegation token does not exist or was removed. Request a new one.",
 	"Only the owner of the delegation token and its renewers can renew or expire it. Authenticate as one of them.",
-	"Delegation tokens cannot be requested on a connection that was authenticated with a delegation token. Use another SASL mechanism or TLS client authentication.",
+	"Delegation tokens cannot be requested on a connection that is not authenticated, or that was authenticated with a delegation token. Use SASL without a token, or TLS client authentication.",
 	"The client is not authorized for this operation on the delegation token. Grant the missing ACL.",
 	"The delegation token was not renewed in time or has reached its maximum lifetime. Request a new one.",
 	"The principal for the delegation token does not have the type User. Use a principal of this type.",
@@ -785,8 +792,8 @@ var meanings = [...]string{
 	"OffsetDelete cannot delete the offsets of a topic that members of the group still subscribe to. End the subscription first.",
 	"The broker rejected a record, for example because it has no key in a compacted topic. The response names the records. Correct or remove them.",
 	"The client asked for stable offsets, but the partition has offsets in transactions that are still open. Retry when these transactions have ended.",
-	"The client has exceeded the quota for changes to topics and partitions. Wait for the throttle time in the response and retry.",
-	"Another producer with the same transactional ID has replaced this one. Close this producer.",
+	"The client has exceeded the quota for changes to topics and partitions. Wait for the throttle time in the response and retry. A telemetry request gets this code if it comes before the push interval is over.",
+	"Another producer with the same transactional ID has replaced this one, or the coordinator has aborted its transaction after a timeout. Close this producer.",
 	"The resource in the request does not exist, for example a user with SCRAM credentials. Check the name.",
 	"The request contains the same resource more than once. Remove the duplicates.",
 	"The SCRAM credential has invalid parameters, for example the number of iterations. Use allowed values.",
@@ -815,7 +822,7 @@ var meanings = [...]string{
 	"The node does not know a controller with this ID. Look up the controllers again.",
 	"The client has sent metrics for an old subscription. Get the current one with GetTelemetrySubscriptions.",
 	"The client has sent more metrics than telemetry.max.bytes allows. Send less at a time, or discard the data.",
-	"The controller rejected the registration of the broker, for example because its features or directories do not match the cluster. Correct the broker's configuration.",
+	"The controller rejected the registration of the broker, for example because one of its directory IDs belongs to another broker. Correct the broker's configuration.",
 	"The current transaction has failed, but the producer can continue. Abort the transaction and begin a new one.",
 	"A share consumer has acknowledged records that it does not hold. The lock has expired, or the records were already acknowledged. They may be delivered again.",
 	"The broker has closed the share session. Start a new one with epoch 0. Records may be delivered again.",

@@ -51,7 +51,7 @@ type ConsumerGroupMemberMetadataValue struct {
 	SubscribedTopicNames []string
 
 	// Pattern in RE2 syntax for further topics that the member subscribes to;
-	// null when it uses none.
+	// empty or null when it uses none.
 	//
 	// Can be null, default "".
 	SubscribedTopicRegex kwire.NullString

@@ -28,7 +28,7 @@ import (
 //	AckWhenCommitted  1+        bool
 type AddRaftVoterRequest struct {
 	// ID of the cluster that the sender expects, which must be the receiver's
-	// cluster; null skips the check.
+	// cluster; null skips the check. The default, an empty string, is rejected.
 	//
 	// Can be null, default "".
 	ClusterId kwire.NullString

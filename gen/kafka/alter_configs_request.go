@@ -46,6 +46,7 @@ type AlterConfigsRequestResource struct {
 
 	// Name of the resource: of a topic, group or metrics subscription, or a
 	// node ID in decimal digits; empty for the cluster-wide default of brokers.
+	// A broker accepts only its own node ID.
 	//
 	// Key of the element.
 	ResourceName string

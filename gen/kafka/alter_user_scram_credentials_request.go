@@ -19,11 +19,14 @@ import (
 //	Deletions   0+        []AlterUserScramCredentialsRequestScramCredentialDeletion
 //	Upsertions  0+        []AlterUserScramCredentialsRequestScramCredentialUpsertion
 type AlterUserScramCredentialsRequest struct {
-	// Credentials to remove, one entry per user and mechanism.
+	// Credentials to remove, one entry per user and mechanism. In KRaft mode, a
+	// user who appears more than once in Deletions and Upsertions together gets
+	// DUPLICATE_RESOURCE, even with different mechanisms.
 	Deletions []AlterUserScramCredentialsRequestScramCredentialDeletion
 
 	// Credentials to store. They replace existing credentials of the user for
-	// the same mechanism.
+	// the same mechanism. In KRaft mode, a user can appear only once in the
+	// request, so send one request per mechanism.
 	Upsertions []AlterUserScramCredentialsRequestScramCredentialUpsertion
 
 	UnknownTags kwire.Tags // tagged fields that the schema does not define

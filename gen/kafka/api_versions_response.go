@@ -103,7 +103,8 @@ type ApiVersionsResponseApiVersion struct {
 	// Key of the element.
 	ApiKey int16
 
-	// Oldest version of the API that the server supports.
+	// Oldest version of the API that the server supports. Produce is an
+	// exception: since Kafka 4.0, brokers report 0 but reject versions below 3.
 	MinVersion int16
 
 	// Newest version of the API that the server supports.

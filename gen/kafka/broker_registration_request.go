@@ -65,7 +65,8 @@ type BrokerRegistrationRequest struct {
 	Rack kwire.NullString
 
 	// True for a broker that runs on ZooKeeper and takes part in the migration
-	// to KRaft (KIP-866); unused since Kafka 4.0.
+	// to KRaft (KIP-866). Kafka 4.0 removed that migration, and Kafka 4.4
+	// rejects true.
 	//
 	// Versions 1+.
 	IsMigratingZkBroker bool

@@ -20,7 +20,8 @@ import (
 // the new protocol during a migration (KIP-1099).
 //
 // Apart from authorization and coordinator errors, a group may be reported as
-// INVALID_GROUP_ID or GROUP_ID_NOT_FOUND.
+// INVALID_GROUP_ID or GROUP_ID_NOT_FOUND. A classic group also gets
+// GROUP_ID_NOT_FOUND; use DescribeGroups for it.
 //
 //	field           versions  wire type
 //	ThrottleTimeMs  0+        int32
@@ -136,7 +137,8 @@ type ConsumerGroupDescribeResponseMember struct {
 	// Client ID from the request headers of the member (client.id).
 	ClientId string
 
-	// Address from which the member is connected to the broker.
+	// Address from which the member is connected to the broker. Kafka puts a
+	// slash before it, as in /192.0.2.1.
 	ClientHost string
 
 	// Names of the topics that the member has subscribed to by name.

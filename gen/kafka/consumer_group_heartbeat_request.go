@@ -13,7 +13,9 @@ import (
 // flexible.
 //
 // Joins a group of the consumer protocol, keeps the membership alive, reports
-// the member's partitions, and leaves the group (KIP-848).
+// the member's partitions, and leaves the group (KIP-848). After a failed
+// request or a lost response, send all fields again, even unchanged ones;
+// otherwise the member can be fenced.
 //
 // Version 1 adds SubscribedTopicRegex (KIP-848). Consumers now choose their
 // member IDs themselves (KIP-1082).
@@ -46,7 +48,8 @@ type ConsumerGroupHeartbeatRequest struct {
 	MemberEpoch int32
 
 	// Name of a static member (group.instance.id, KIP-345); null for a dynamic
-	// member, or when it is unchanged since the previous heartbeat.
+	// member, or when it is unchanged since the previous heartbeat. A static
+	// member should always send it, and must when MemberEpoch is 0 or -2.
 	//
 	// Can be null, default null.
 	InstanceId kwire.NullString
@@ -73,7 +76,8 @@ type ConsumerGroupHeartbeatRequest struct {
 	SubscribedTopicNames []string
 
 	// Regular expression, in RE2 syntax, for the topics that the member
-	// subscribes to; null when it is unchanged since the previous heartbeat.
+	// subscribes to; null when it is unchanged since the previous heartbeat. It
+	// must match the whole topic name.
 	//
 	// Versions 1+, can be null, default null.
 	SubscribedTopicRegex kwire.NullString

@@ -18,9 +18,9 @@ import (
 //
 // Version 1 may report INVALID_REGULAR_EXPRESSION (KIP-848).
 //
-// Errors of the membership itself are UNKNOWN_MEMBER_ID, FENCED_MEMBER_EPOCH
-// and UNRELEASED_INSTANCE_ID; UNSUPPORTED_ASSIGNOR and GROUP_MAX_SIZE_REACHED
-// reject a new member.
+// Errors of the membership itself are UNKNOWN_MEMBER_ID, FENCED_MEMBER_EPOCH,
+// FENCED_INSTANCE_ID and UNRELEASED_INSTANCE_ID; UNSUPPORTED_ASSIGNOR and
+// GROUP_MAX_SIZE_REACHED reject a new member.
 //
 //	field                versions  wire type
 //	ThrottleTimeMs       0+        int32

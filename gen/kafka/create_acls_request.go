@@ -67,7 +67,8 @@ type CreateAclsRequestAclCreation struct {
 	// User:* is everyone.
 	Principal string
 
-	// IP address that the principal must connect from; * for any address.
+	// IP address that the principal must connect from; * for any address. Since
+	// metadata.version 4.4-IV1, it can also be a CIDR range (KIP-1276).
 	Host string
 
 	// Operation: 2 all, 3 read, 4 write, 5 create, 6 delete, 7 alter, 8

@@ -49,7 +49,8 @@ type CreateAclsResponse struct {
 //	ErrorCode     1+        int16
 //	ErrorMessage  1+        string, nullable
 type CreateAclsResponseAclCreationResult struct {
-	// Error code for this ACL; 0 means that it is active.
+	// Error code for this ACL; 0 means that it is stored. Brokers can take a
+	// moment to apply it.
 	ErrorCode kerror.Code
 
 	// Explanation of the error in plain words, for logs and people; null or

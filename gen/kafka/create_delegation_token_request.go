@@ -32,8 +32,10 @@ import (
 //	Renewers            1+        []CreateDelegationTokenRequestCreatableRenewers
 //	MaxLifetimeMs       1+        int64
 type CreateDelegationTokenRequest struct {
-	// Kind of principal that should own the token, normally User; null makes
-	// the caller the owner (KIP-373).
+	// Kind of principal that should own the token, normally User (KIP-373);
+	// ignored if OwnerPrincipalName is null or empty. Always set it with the
+	// name: in Kafka 4.4, null fails, and an empty type creates a token that
+	// the named user cannot renew or expire.
 	//
 	// Versions 3+, can be null, default "".
 	OwnerPrincipalType kwire.NullString
@@ -47,8 +49,9 @@ type CreateDelegationTokenRequest struct {
 	// Principals that may renew the token, besides its owner.
 	Renewers []CreateDelegationTokenRequestCreatableRenewers
 
-	// Maximum lifetime of the token in milliseconds, including renewals; -1
-	// uses the broker's limit (delegation.token.max.lifetime.ms).
+	// Maximum lifetime of the token in milliseconds, including renewals. With
+	// -1, 0 or a value above delegation.token.max.lifetime.ms, that setting
+	// applies; in KRaft mode, the controller's value counts.
 	MaxLifetimeMs int64
 
 	UnknownTags kwire.Tags // tagged fields that the schema does not define

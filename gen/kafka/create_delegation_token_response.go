@@ -67,7 +67,8 @@ type CreateDelegationTokenResponse struct {
 	// Latest expiry time that renewals can reach, in milliseconds since 1970.
 	MaxTimestampMs int64
 
-	// ID of the token. It is the user name for SCRAM authentication.
+	// ID of the token. It is the user name for SCRAM authentication with the
+	// extension tokenauth=true.
 	TokenId string
 
 	// Secret of the token, computed by the broker; its Base64 form is the

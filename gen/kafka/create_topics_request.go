@@ -43,7 +43,8 @@ type CreateTopicsRequest struct {
 	// Topics to create, one entry per topic.
 	Topics []CreateTopicsRequestCreatableTopic
 
-	// Time in milliseconds to wait until the topics exist.
+	// Time in milliseconds to wait for the controller to create the topics.
+	// Brokers may learn of them only after the response.
 	//
 	// Default 60000.
 	TimeoutMs int32
@@ -71,11 +72,12 @@ type CreateTopicsRequestCreatableTopic struct {
 	Name string
 
 	// How many partitions the topic should have; -1 when Assignments defines
-	// them or, since version 4, to use the broker's default (num.partitions).
+	// them or, since version 4, to use the controller's default
+	// (num.partitions).
 	NumPartitions int32
 
 	// How many replicas each partition should have; -1 when Assignments defines
-	// them or, since version 4, to use the broker's default
+	// them or, since version 4, to use the controller's default
 	// (default.replication.factor).
 	ReplicationFactor int16
 

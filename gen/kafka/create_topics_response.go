@@ -102,8 +102,8 @@ type CreateTopicsResponseCreatableTopicResult struct {
 	// Versions 5+ (silently omitted in others), default -1.
 	ReplicationFactor int16
 
-	// All settings of the topic, one entry per key; null when the caller is not
-	// allowed to see them (KIP-525).
+	// All settings of the topic, one entry per key; empty or null when the
+	// caller is not allowed to see them (KIP-525).
 	//
 	// Versions 5+ (silently omitted in others), can be null, default empty.
 	Configs []CreateTopicsResponseCreatableTopicConfigs

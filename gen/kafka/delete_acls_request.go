@@ -73,7 +73,8 @@ type DeleteAclsRequestFilter struct {
 	PatternTypeFilter int8
 
 	// Principal that the ACLs must be about, such as User:alice; null matches
-	// every principal.
+	// every principal, but User:* matches just the ACLs that were created with
+	// User:*.
 	//
 	// The default, "", silently matches no ACL. Set it to a value, or to null
 	// (the zero value).
@@ -81,7 +82,8 @@ type DeleteAclsRequestFilter struct {
 	// Can be null, default "".
 	PrincipalFilter kwire.NullString
 
-	// Client address that the ACLs must be about; null matches every address.
+	// Client address that the ACLs must be about; null matches every address,
+	// but * matches just the ACLs that were created with *.
 	//
 	// The default, "", silently matches no ACL. Set it to a value, or to null
 	// (the zero value).
@@ -92,7 +94,8 @@ type DeleteAclsRequestFilter struct {
 	// Operation that the ACLs must be about: 1 any, 2 all, 3 read, 4 write, 5
 	// create, 6 delete, 7 alter, 8 describe, 9 cluster action, 10 describe
 	// configs, 11 alter configs, 12 idempotent write, 13 create tokens, 14
-	// describe tokens, 15 two-phase commit.
+	// describe tokens, 15 two-phase commit. Only 1 is a wildcard: 2 matches
+	// just the ACLs that were created with 2.
 	//
 	// With the default, 0, the broker closes the connection. Set another value.
 	//

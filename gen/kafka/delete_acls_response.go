@@ -113,6 +113,7 @@ type DeleteAclsResponseMatchingAcl struct {
 	Principal string
 
 	// IP address of the client that the ACL is about; * means every address.
+	// Since Kafka 4.4, it can also be a CIDR range.
 	Host string
 
 	// Operation that the ACL is about: 2 all, 3 read, 4 write, 5 create, 6

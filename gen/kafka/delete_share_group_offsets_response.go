@@ -59,7 +59,8 @@ type DeleteShareGroupOffsetsResponseTopic struct {
 	// Name of the topic that this entry describes.
 	TopicName string
 
-	// UUID that the topic has now (KIP-516); zero when it is not known.
+	// UUID that the topic has now (KIP-516); zero when it is not known. With an
+	// error, it can be zero even if the topic exists.
 	TopicId kwire.UUID
 
 	// Error code that applies to the whole topic; 0 means success.

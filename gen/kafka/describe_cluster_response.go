@@ -97,7 +97,7 @@ type DescribeClusterResponseBroker struct {
 	Port int32
 
 	// Rack or availability zone of the node (broker.rack); null when it has
-	// none.
+	// none, and for controllers.
 	//
 	// Can be null, default null.
 	Rack kwire.NullString

@@ -30,7 +30,7 @@ type DescribeConfigsRequest struct {
 	// Resources to describe, one entry per resource.
 	Resources []DescribeConfigsRequestResource
 
-	// Whether to list, for each setting, all places its value can come from
+	// Whether to list, for each setting, the places that have a value for it
 	// (KIP-226).
 	IncludeSynonyms bool
 
@@ -61,6 +61,7 @@ type DescribeConfigsRequestResource struct {
 
 	// Name of the resource: of a topic, group or metrics subscription, or a
 	// node ID in decimal digits; empty for the cluster-wide default of brokers.
+	// A broker accepts only its own node ID.
 	//
 	// Set the node ID to get a broker's own settings.
 	ResourceName string

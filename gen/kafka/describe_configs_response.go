@@ -116,8 +116,8 @@ type DescribeConfigsResponseResourceResult struct {
 	// True for secrets such as passwords, whose value is never returned.
 	IsSensitive bool
 
-	// Places that can set this value, highest priority first (KIP-226); empty
-	// unless IncludeSynonyms was set.
+	// Places that have a value for this setting, highest priority first
+	// (KIP-226); empty unless IncludeSynonyms was set.
 	Synonyms []DescribeConfigsResponseSynonym
 
 	// Data type of the value: 1 boolean, 2 string, 3 int, 4 short, 5 long, 6

@@ -86,7 +86,8 @@ type DescribeDelegationTokenResponseDescribedDelegationToken struct {
 	// Latest expiry time that renewals can reach, in milliseconds since 1970.
 	MaxTimestamp int64
 
-	// ID of the token, which is the user name for SCRAM authentication.
+	// ID of the token, which is the user name for SCRAM authentication with the
+	// extension tokenauth=true.
 	TokenId string
 
 	// HMAC of the token; its Base64 form is the password for SCRAM

@@ -13,7 +13,9 @@ import (
 // DescribeGroupsResponse is the response with API key 15, versions 0-6,
 // flexible from version 5.
 //
-// Shows groups of the classic protocol with their state and members.
+// Shows groups of the classic protocol with their state and members. A group
+// of another type is reported like an unknown one, even if it has members; use
+// ConsumerGroupDescribe for the consumer protocol.
 //
 // Version 1 adds ThrottleTimeMs (KIP-124).
 //
@@ -121,10 +123,12 @@ type DescribeGroupsResponseDescribedGroupMember struct {
 	// Versions 4+ (silently omitted in others), can be null, default null.
 	GroupInstanceId kwire.NullString
 
-	// Client ID that the member stated when it last joined (client.id).
+	// Client ID that the member stated when it joined (client.id). Kafka 4.4
+	// keeps the first one, even if a static member restarts with another.
 	ClientId string
 
-	// Address from which the member joined.
+	// Address from which the member joined. Kafka puts a slash before it, as in
+	// /192.0.2.1.
 	ClientHost string
 
 	// Data about the member for the current protocol, from its JoinGroup

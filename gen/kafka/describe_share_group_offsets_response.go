@@ -18,7 +18,9 @@ import (
 // Errors of a group include GROUP_ID_NOT_FOUND, GROUP_AUTHORIZATION_FAILED,
 // NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE, COORDINATOR_LOAD_IN_PROGRESS and
 // INVALID_REQUEST; single partitions can fail for instance with
-// TOPIC_AUTHORIZATION_FAILED.
+// TOPIC_AUTHORIZATION_FAILED. However, Kafka 4.4 reports no error for an
+// unknown group: the group has no topics, or StartOffset -1 in each requested
+// partition.
 //
 // Version 1 adds Lag (KIP-1226).
 //

@@ -96,8 +96,8 @@ type DescribeTopicPartitionsResponseTopic struct {
 //	LastKnownElr            0+        []int32, nullable
 //	OfflineReplicas         0+        []int32
 type DescribeTopicPartitionsResponsePartition struct {
-	// Error code for this partition, for instance LEADER_NOT_AVAILABLE; 0 means
-	// success.
+	// Error code for this partition; 0 means success. Kafka 4.4 sends 0 even if
+	// the partition has no leader, unlike in Metadata, so check LeaderId too.
 	ErrorCode kerror.Code
 
 	// Partition number within the topic, counted from 0.

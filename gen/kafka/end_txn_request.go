@@ -42,7 +42,9 @@ type EndTxnRequest struct {
 	// Producer ID that the transaction was written with.
 	ProducerId int64
 
-	// Epoch of that producer ID; the coordinator rejects an older one.
+	// Epoch of that producer ID; the coordinator rejects an older one. Since
+	// version 5, EndTxn raises the epoch, so a retry may have the previous
+	// epoch.
 	ProducerEpoch int16
 
 	// True to commit the transaction, false to abort it.

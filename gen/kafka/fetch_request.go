@@ -107,8 +107,8 @@ type FetchRequest struct {
 	// With the default, 0, a polling loop spins. Set MaxWaitMs and MinBytes.
 	MinBytes int32
 
-	// Maximum size in bytes of the whole response. The first batch is returned
-	// even if it is larger, so that the reader can continue (KIP-74).
+	// Maximum size in bytes of all records in the response. The first batch is
+	// returned even if it is larger, so that the reader can continue (KIP-74).
 	//
 	// Default 2147483647.
 	MaxBytes int32
@@ -144,7 +144,8 @@ type FetchRequest struct {
 	ForgottenTopicsData []FetchRequestForgottenTopic
 
 	// Rack of the consumer (client.rack), used to choose a replica close to it;
-	// empty when unset (KIP-392).
+	// empty when unset (KIP-392). Brokers ignore it unless
+	// replica.selector.class is set.
 	//
 	// Versions 11+ (silently omitted in others).
 	RackId string
@@ -227,7 +228,8 @@ type FetchRequestPartition struct {
 	// Versions 9+ (silently omitted in others), default -1.
 	CurrentLeaderEpoch int32
 
-	// Offset of the first record to return.
+	// Offset of the first record to read. The response starts with the batch
+	// that contains it, so the client must skip earlier records.
 	FetchOffset int64
 
 	// Leader epoch of the record before FetchOffset, with which the leader

@@ -78,7 +78,8 @@ type FetchResponse struct {
 	SessionId int32
 
 	// Partitions with data or changes, grouped by topic. Within a session
-	// unchanged partitions are omitted.
+	// unchanged partitions are omitted. Kafka sends an empty list when a client
+	// quota throttles the request, even outside a session.
 	Responses []FetchResponseFetchableTopicResponse
 
 	// Addresses of all brokers that are a CurrentLeader in this response
@@ -166,13 +167,14 @@ type FetchResponsePartitionData struct {
 	DivergingEpoch *FetchResponseEpochEndOffset
 
 	// Leader that the responding node knows. A KRaft node always sets it
-	// (KIP-595), and a broker only if it is not the leader itself (KIP-951).
+	// (KIP-595), and a broker only with NOT_LEADER_OR_FOLLOWER or
+	// FENCED_LEADER_EPOCH, since version 16 (KIP-951).
 	//
 	// Versions 12+, nil means all defaults.
 	CurrentLeader *FetchResponseLeaderIdAndEpoch
 
-	// Snapshot to load with FetchSnapshot first, because FetchOffset is before
-	// the start of the leader's log (KIP-630).
+	// Snapshot to load with FetchSnapshot first, for example because
+	// FetchOffset is before the start of the leader's log (KIP-630).
 	//
 	// Versions 12+, nil means all defaults.
 	SnapshotId *FetchResponseSnapshotId
@@ -213,7 +215,8 @@ type FetchResponsePartitionData struct {
 //	EndOffset  12+       int64
 type FetchResponseEpochEndOffset struct {
 	// Largest epoch that the leader's log has at or below LastFetchedEpoch; -1
-	// when there is no divergence.
+	// when there is no divergence. A broker whose log has only later epochs
+	// sends LastFetchedEpoch.
 	//
 	// Versions 12+, default -1.
 	Epoch int32

@@ -79,7 +79,8 @@ type FetchSnapshotRequestPartitionSnapshot struct {
 	Partition int32
 
 	// Leader epoch that the replica has for the partition, compared with the
-	// leader's own; -1 when it knows none.
+	// leader's own; -1 when it knows none. Kafka 4.4 rejects every epoch but
+	// its own, including -1.
 	CurrentLeaderEpoch int32
 
 	// Snapshot to read, from a Fetch response.

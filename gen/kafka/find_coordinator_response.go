@@ -52,8 +52,9 @@ type FindCoordinatorResponse struct {
 	// Versions 0-3.
 	ErrorCode kerror.Code
 
-	// Explanation of the error in plain words, for logs and people; null or
-	// empty when there is none.
+	// Explanation of the error in plain words, for logs and people; may be null
+	// or empty. Kafka 4.4 sends the text NONE on success, so check ErrorCode
+	// instead.
 	//
 	// Versions 1-3 (silently omitted in others), can be null, default "".
 	ErrorMessage kwire.NullString

@@ -48,7 +48,7 @@ type GetTelemetrySubscriptionsResponse struct {
 	AcceptedCompressionTypes []int8
 
 	// Time in milliseconds between two pushes, the shortest among the
-	// subscriptions that fit the client.
+	// subscriptions that fit the client. Kafka 4.4 limits it to five minutes.
 	PushIntervalMs int32
 
 	// Maximum size in bytes of the metrics in one PushTelemetry request.

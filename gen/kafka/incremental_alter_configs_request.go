@@ -44,6 +44,7 @@ type IncrementalAlterConfigsRequestAlterConfigsResource struct {
 
 	// Name of the resource: of a topic, group or metrics subscription, or a
 	// node ID in decimal digits; empty for the cluster-wide default of brokers.
+	// A broker accepts only its own node ID.
 	//
 	// Key of the element.
 	ResourceName string
@@ -77,7 +78,8 @@ type IncrementalAlterConfigsRequestAlterableConfig struct {
 	ConfigOperation int8
 
 	// New value as text, or the list items to append or subtract, separated by
-	// commas; null to delete.
+	// commas. Null is allowed only if ConfigOperation is 1 (delete), which
+	// ignores the value.
 	//
 	// The default silently empties a setting such as cleanup.policy. Set a
 	// value, or set ConfigOperation to 1 to reset the setting.

@@ -56,7 +56,8 @@ type InitProducerIdRequest struct {
 
 	// Time in milliseconds after which the coordinator aborts a transaction
 	// that is still open; it has no effect without a transactional ID or with
-	// two-phase commit.
+	// two-phase commit. Otherwise it must be from 1 to
+	// transaction.max.timeout.ms of the broker.
 	TransactionTimeoutMs int32
 
 	// Producer ID that the producer has already (KIP-360); -1 when it has none.
@@ -65,7 +66,8 @@ type InitProducerIdRequest struct {
 	ProducerId int64
 
 	// Epoch that the producer has with that ID, checked by the coordinator
-	// (KIP-360); -1 when it has none.
+	// (KIP-360); -1 when it has none. Without a transactional ID, Kafka assigns
+	// a new producer ID instead of raising the epoch.
 	//
 	// Versions 3+, default -1.
 	ProducerEpoch int16
@@ -77,7 +79,8 @@ type InitProducerIdRequest struct {
 	Enable2Pc bool
 
 	// True to keep a transaction that is still open, for it to be committed or
-	// aborted later, instead of aborting it now (KIP-939).
+	// aborted later, instead of aborting it now (KIP-939). Kafka 4.4 rejects
+	// true with UNSUPPORTED_VERSION.
 	//
 	// Versions 6+.
 	KeepPreparedTxn bool

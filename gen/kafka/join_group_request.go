@@ -20,8 +20,9 @@ import (
 //
 // Versions 2 and 3 change only the response.
 //
-// Version 4 makes joining two steps: the coordinator rejects an empty MemberId
-// but assigns one, with which the client sends the request again (KIP-394).
+// Version 4 makes joining two steps for dynamic members: the coordinator
+// rejects an empty MemberId but assigns one, with which the client sends the
+// request again (KIP-394).
 //
 // Version 5 adds GroupInstanceId for static members (KIP-345).
 //

@@ -23,7 +23,8 @@ import (
 //	ResourceTypes  1+        []int8
 type ListConfigResourcesRequest struct {
 	// Kinds of resources to list: 2 topic, 4 broker, 8 broker logger, 16 client
-	// metrics, 32 group. An empty list asks for all of them.
+	// metrics, 32 group. An empty list asks for all of them. Groups are listed
+	// only if they have been given settings.
 	//
 	// Versions 1+, see kenum.ConfigResourceType for named values.
 	ResourceTypes []int8

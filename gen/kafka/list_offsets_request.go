@@ -13,7 +13,7 @@ import (
 // from version 6.
 //
 // Looks up offsets in partitions by timestamp, or special ones such as the
-// first and the last.
+// start and the end.
 //
 // Kafka 4.0 dropped version 0 (KIP-896).
 //
@@ -110,8 +110,9 @@ type ListOffsetsRequestPartition struct {
 	CurrentLeaderEpoch int32
 
 	// Milliseconds since 1970: finds the first record at or after it. Special:
-	// -1 latest, -2 earliest, -3 largest timestamp (7+), -4 earliest local
-	// (8+), -5 last tiered (9+), -6 earliest not yet uploaded (11+).
+	// -1 latest (the offset after the last readable record), -2 earliest, -3
+	// largest timestamp (7+), -4 earliest local (8+), -5 last tiered (9+), -6
+	// earliest not yet uploaded (11+).
 	//
 	// The default, 0, silently yields offset -1 if the partition is empty. Set
 	// it to -1 or -2 unless you search by time.

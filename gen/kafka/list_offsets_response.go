@@ -99,7 +99,8 @@ type ListOffsetsResponsePartitionResponse struct {
 	Offset int64
 
 	// Leader epoch that the record at this offset was written in (KIP-320); -1
-	// when it is unknown.
+	// when it is unknown. For the latest offset, Kafka sends the current leader
+	// epoch.
 	//
 	// Versions 4+, default -1.
 	LeaderEpoch int32

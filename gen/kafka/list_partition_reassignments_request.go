@@ -48,6 +48,7 @@ type ListPartitionReassignmentsRequestTopics struct {
 	Name string
 
 	// Numbers of the partitions to check; the response omits those without a
+	// reassignment. An empty list checks none, so the topic seems to have no
 	// reassignment.
 	PartitionIndexes []int32
 

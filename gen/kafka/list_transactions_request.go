@@ -38,14 +38,16 @@ type ListTransactionsRequest struct {
 	// Producer IDs to list; an empty list means all.
 	ProducerIdFilters []int64
 
-	// Minimum time in milliseconds that a transaction must have been running to
-	// be listed (KIP-994); negative for no limit.
+	// Age in milliseconds that a transaction must exceed to be listed
+	// (KIP-994); negative for no limit. Kafka 4.4 also lists finished
+	// transactions, and IDs that have none, so set StateFilters to Ongoing to
+	// find those that still run.
 	//
 	// Versions 1+, default -1.
 	DurationFilter int64
 
-	// Regular expression that the transactional ID must match (KIP-1152); null
-	// or empty for no such condition.
+	// Regular expression that the whole transactional ID must match (KIP-1152);
+	// null or empty for no such condition.
 	//
 	// Versions 2+, can be null, default null.
 	TransactionalIdPattern kwire.NullString

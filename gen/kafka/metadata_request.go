@@ -87,7 +87,8 @@ type MetadataRequest struct {
 //	Name     0+        string, nullable 10+
 type MetadataRequestTopic struct {
 	// UUID of the requested topic, since version 12; zero when Name identifies
-	// it (KIP-516).
+	// it (KIP-516). If any topic has an ID, Kafka 4.4 silently ignores those
+	// that have only a name.
 	//
 	// Versions 10+ (silently omitted in others).
 	TopicId kwire.UUID

@@ -51,7 +51,8 @@ type OffsetCommitRequest struct {
 
 	// Generation of the group in the classic protocol, epoch of the member in
 	// the consumer protocol (KIP-848); -1 from clients that manage partitions
-	// without membership.
+	// without membership. A commit from such a client fails with
+	// UNKNOWN_MEMBER_ID while the group has members.
 	//
 	// Default -1.
 	GenerationIdOrMemberEpoch int32

@@ -33,7 +33,8 @@ import (
 //	Topics     2+        []OffsetForLeaderEpochRequestOffsetForLeaderTopic
 type OffsetForLeaderEpochRequest struct {
 	// Node ID of the follower that sends the request; -1 for a consumer, -2 for
-	// a debugging client that may read past the high watermark.
+	// a debugging client. Kafka 4.4 ignores it, so any client can get an offset
+	// past the high watermark.
 	//
 	// Versions 3+ (silently omitted in others), default -2.
 	ReplicaId int32

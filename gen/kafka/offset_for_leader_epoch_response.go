@@ -78,7 +78,8 @@ type OffsetForLeaderEpochResponseEpochEndOffset struct {
 	Partition int32
 
 	// Largest epoch in the leader's log that is not above the requested one
-	// (KIP-279); -1 when there is none.
+	// (KIP-279). It is the requested epoch if the log has only later epochs,
+	// and -1 if the log has only earlier ones.
 	//
 	// Default -1.
 	LeaderEpoch int32

@@ -123,7 +123,8 @@ type ProduceResponsePartitionProduceResponse struct {
 
 	// Broker's clock at the append, in milliseconds since 1970, if the topic
 	// uses LogAppendTime; -1 if it keeps the producer's timestamps
-	// (CreateTime).
+	// (CreateTime). For a duplicate batch, Kafka 4.4 sends the stored batch's
+	// timestamp, even with CreateTime.
 	//
 	// Default -1.
 	LogAppendTimeMs int64

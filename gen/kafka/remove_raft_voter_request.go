@@ -22,7 +22,8 @@ import (
 //	VoterDirectoryId  0+        uuid
 type RemoveRaftVoterRequest struct {
 	// ID of the cluster that the sender belongs to, which must be the
-	// receiver's cluster; null skips the check.
+	// receiver's cluster; null skips the check. The default, an empty string,
+	// is rejected.
 	//
 	// Can be null, default "".
 	ClusterId kwire.NullString

@@ -44,8 +44,9 @@ type ShareAcknowledgeRequest struct {
 	// Can be null, default "".
 	MemberId kwire.NullString
 
-	// Number of this request within the member's share session on the broker: 0
-	// opens the session, -1 ends it, and in between it counts up.
+	// Number of this request within the member's share session on the broker,
+	// counted together with ShareFetch requests; -1 ends the session. Only
+	// ShareFetch opens a session, so 0 is rejected.
 	ShareSessionEpoch int32
 
 	// True when AcknowledgeTypes contain the value 4 (renew) (KIP-1222).
@@ -90,7 +91,8 @@ type ShareAcknowledgeRequestAcknowledgePartition struct {
 	// Key of the element.
 	PartitionIndex int32
 
-	// Ranges of consecutive offsets that are acknowledged together.
+	// Ranges of consecutive offsets that are acknowledged together. The ranges
+	// must be in ascending order.
 	AcknowledgementBatches []ShareAcknowledgeRequestAcknowledgementBatch
 
 	UnknownTags kwire.Tags // tagged fields that the schema does not define

@@ -52,13 +52,17 @@ type ShareFetchRequest struct {
 	MemberId kwire.NullString
 
 	// Number of this request within the member's share session on the broker: 0
-	// opens the session, -1 ends it, and in between it counts up.
+	// opens the session, -1 ends it, and in between it counts up. A request
+	// with 0 must not acknowledge records. The session also ends when the
+	// connection that opened it closes.
 	ShareSessionEpoch int32
 
 	// Maximum time in milliseconds that the broker waits for MinBytes of data.
+	// With 0, a polling loop spins.
 	MaxWaitMs int32
 
-	// The broker responds as soon as it has this number of bytes.
+	// The broker responds as soon as it has this number of bytes. With 0 it
+	// does not wait, so a polling loop spins.
 	MinBytes int32
 
 	// Maximum size in bytes of the records in the whole response. The first
@@ -135,7 +139,7 @@ type ShareFetchRequestFetchPartition struct {
 	PartitionIndex int32
 
 	// Ranges of consecutive offsets that are acknowledged together; empty when
-	// there is nothing to acknowledge.
+	// there is nothing to acknowledge. The ranges must be in ascending order.
 	AcknowledgementBatches []ShareFetchRequestAcknowledgementBatch
 
 	UnknownTags kwire.Tags // tagged fields that the schema does not define

@@ -123,7 +123,8 @@ type ShareGroupDescribeResponseMember struct {
 	// Name that the client gives itself in request headers (client.id).
 	ClientId string
 
-	// Address that the member's connection comes from.
+	// Address that the member's connection comes from. Kafka puts a slash
+	// before it, as in /192.0.2.1.
 	ClientHost string
 
 	// Names of the topics that the member wants to read.

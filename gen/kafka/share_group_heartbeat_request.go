@@ -45,7 +45,7 @@ type ShareGroupHeartbeatRequest struct {
 	RackId kwire.NullString
 
 	// Names of all topics to read; null when they are the same as in the
-	// previous heartbeat.
+	// previous heartbeat. At least one is required whenever MemberEpoch is 0.
 	//
 	// Can be null, default null.
 	SubscribedTopicNames []string

@@ -207,7 +207,8 @@ type StreamsGroupDescribeResponseMember struct {
 	// Name that the client gives itself in request headers (client.id).
 	ClientId string
 
-	// Address that the member's connection comes from.
+	// Address that the member's connection comes from. Kafka puts a slash
+	// before it, as in /192.0.2.1.
 	ClientHost string
 
 	// Number of the topology that the member runs; differs from the group's

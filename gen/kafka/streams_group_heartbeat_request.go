@@ -60,7 +60,8 @@ type StreamsGroupHeartbeatRequest struct {
 
 	// Name that the operator gave to a static member (group.instance.id,
 	// KIP-345); null for a dynamic member or when the coordinator has it
-	// already.
+	// already. A static member should always send it, and must when MemberEpoch
+	// is 0 or -2.
 	//
 	// Can be null, default null.
 	InstanceId kwire.NullString
@@ -72,7 +73,8 @@ type StreamsGroupHeartbeatRequest struct {
 	RackId kwire.NullString
 
 	// Maximum time in milliseconds that the member may take to give up tasks in
-	// a rebalance; -1 when the coordinator has it already.
+	// a rebalance; -1 when the coordinator has it already. It is required
+	// whenever MemberEpoch is 0.
 	//
 	// Default -1.
 	RebalanceTimeoutMs int32
@@ -112,7 +114,8 @@ type StreamsGroupHeartbeatRequest struct {
 	ProcessId kwire.NullString
 
 	// Address at which the instance answers interactive queries
-	// (application.server); null when it has none or when unchanged.
+	// (application.server); null when it has none or when unchanged. With
+	// MemberEpoch 0, null removes the stored address.
 	//
 	// Can be null, default null.
 	UserEndpoint *StreamsGroupHeartbeatRequestEndpoint

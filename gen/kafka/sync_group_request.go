@@ -49,13 +49,14 @@ type SyncGroupRequest struct {
 	GroupInstanceId kwire.NullString
 
 	// Kind of group, for instance consumer or connect, from the JoinGroup
-	// response (KIP-559); null when the member does not check it.
+	// response (KIP-559). It must be set: null fails with
+	// INCONSISTENT_GROUP_PROTOCOL.
 	//
 	// Versions 5+ (silently omitted in others), can be null, default null.
 	ProtocolType kwire.NullString
 
-	// Protocol that the group uses, from the JoinGroup response (KIP-559); null
-	// when the member does not check it.
+	// Protocol that the group uses, from the JoinGroup response (KIP-559). It
+	// must be set: null fails with INCONSISTENT_GROUP_PROTOCOL.
 	//
 	// Versions 5+ (silently omitted in others), can be null, default null.
 	ProtocolName kwire.NullString

@@ -59,13 +59,15 @@ type TxnOffsetCommitRequest struct {
 	ProducerEpoch int16
 
 	// Generation of the group in the classic protocol, epoch of the member in
-	// the consumer protocol (KIP-848); -1 to skip the check of the membership.
+	// the consumer protocol (KIP-848). To skip the check of the membership,
+	// send -1 with an empty MemberId and a null GroupInstanceId.
 	//
 	// Versions 3+, default -1.
 	GenerationIdOrMemberEpoch int32
 
-	// ID of the group member that consumed the records (KIP-447); empty to skip
-	// the check of the membership.
+	// ID of the group member that consumed the records (KIP-447). To skip the
+	// check of the membership, leave it empty and see
+	// GenerationIdOrMemberEpoch.
 	//
 	// Versions 3+.
 	MemberId string

@@ -16,7 +16,9 @@ import (
 //	field     versions  wire type
 //	BrokerId  0+        int32
 type UnregisterBrokerRequest struct {
-	// Node ID of the broker whose registration is removed.
+	// Node ID of the broker whose registration is removed. The controller
+	// removes it even if the broker is running. The default, 0, is a valid node
+	// ID.
 	BrokerId int32
 
 	UnknownTags kwire.Tags // tagged fields that the schema does not define

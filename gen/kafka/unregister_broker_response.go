@@ -31,8 +31,8 @@ type UnregisterBrokerResponse struct {
 	// success.
 	ErrorCode kerror.Code
 
-	// Explanation of the error in plain words, for logs and people; null when
-	// there is none.
+	// Explanation of the error in plain words, for logs and people; null or
+	// empty when there is none.
 	//
 	// Can be null, default "".
 	ErrorMessage kwire.NullString

@@ -31,8 +31,8 @@ type UnregisterControllerResponse struct {
 	// metadata.version is too low for it; 0 means success.
 	ErrorCode kerror.Code
 
-	// Explanation of the error in plain words, for logs and people; null when
-	// there is none.
+	// Explanation of the error in plain words, for logs and people; null or
+	// empty when there is none.
 	//
 	// Can be null, default "".
 	ErrorMessage kwire.NullString

@@ -67,13 +67,15 @@ type UpdateFeaturesRequestFeatureUpdateKey struct {
 	MaxVersionLevel int16
 
 	// True to permit a level below the current one; only in version 0, later
-	// replaced by UpgradeType.
+	// replaced by UpgradeType. Kafka 4.4 ignores it, so a downgrade needs
+	// version 1 or later.
 	//
 	// Versions 0.
 	AllowDowngrade bool
 
 	// Direction of the change: 1 upgrade, 2 downgrade if no metadata is lost by
-	// it, 3 downgrade even with loss of metadata (KIP-778).
+	// it, 3 downgrade even with loss of metadata (KIP-778). Kafka 4.4 refuses a
+	// downgrade of metadata.version that could lose metadata, even with 3.
 	//
 	// Versions 1+, default 1.
 	UpgradeType int8

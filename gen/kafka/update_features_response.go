@@ -42,7 +42,9 @@ type UpdateFeaturesResponse struct {
 	// Can be null, default "".
 	ErrorMessage kwire.NullString
 
-	// Outcome for each feature; removed in version 2.
+	// Outcome for each feature; removed in version 2. Kafka 4.4 applies all
+	// updates or none even in versions 0 and 1, and leaves this empty if they
+	// fail.
 	//
 	// Versions 0-1 (silently omitted in others).
 	Results []UpdateFeaturesResponseUpdatableFeatureResult
@@ -71,8 +73,9 @@ type UpdateFeaturesResponseUpdatableFeatureResult struct {
 	// Versions 0-1.
 	ErrorCode kerror.Code
 
-	// Explanation of the error in plain words, for logs and people; null when
-	// there is none.
+	// Explanation of the error in plain words, for logs and people; may be
+	// null. Kafka 4.4 sends the text NONE on success, so check ErrorCode
+	// instead.
 	//
 	// Versions 0-1, can be null, default "".
 	ErrorMessage kwire.NullString

@@ -26,7 +26,8 @@ import (
 //	KRaftVersionFeature  0+        UpdateRaftVoterRequestKRaftVersionFeature
 type UpdateRaftVoterRequest struct {
 	// ID of the cluster that the sender belongs to, which must be the
-	// receiver's cluster; null skips the check.
+	// receiver's cluster; null skips the check. The default, an empty string,
+	// is rejected.
 	//
 	// Can be null, default "".
 	ClusterId kwire.NullString

@@ -105,8 +105,9 @@ type WriteShareGroupStateRequestStateBatch struct {
 	// Last offset of that range (inclusive).
 	LastOffset int64
 
-	// State of these records: 0 available for delivery, 2 acknowledged, 4
-	// archived, which means that they are not delivered again.
+	// State of these records: 0 available for delivery, 2 acknowledged, 3 on
+	// the way to the dead-letter topic (KIP-1191), 4 archived, which means that
+	// they are not delivered again.
 	DeliveryState int8
 
 	// How often these records have been handed to a consumer so far.

@@ -62,7 +62,8 @@ type ShareUpdateValueStateBatch struct {
 	// Last offset of the range (inclusive).
 	LastOffset int64
 
-	// State of these records: 0 available, 2 acknowledged, 4 archived.
+	// State of these records: 0 available, 2 acknowledged, 3 on the way to the
+	// dead-letter topic (KIP-1191), 4 archived.
 	DeliveryState int8
 
 	// How often these records have been handed to a consumer so far.

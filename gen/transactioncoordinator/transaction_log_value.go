@@ -39,9 +39,9 @@ type TransactionLogValue struct {
 	// Producer ID that the transactional ID works with now.
 	ProducerId int64
 
-	// Producer ID under which the transactional ID committed before, kept to
-	// recognize a late repetition of that commit (KIP-890); -1 when there is
-	// none.
+	// Producer ID before this change of state, kept to recognize a late
+	// repetition of a commit (KIP-890). It equals ProducerId unless the change
+	// assigned a new ID; -1 when it is not recorded.
 	//
 	// Versions 1+, default -1.
 	PreviousProducerId int64
