@@ -101,7 +101,7 @@ type Difference struct {
 type Loss struct {
 	From    int16    // the first version without the field
 	Omitted bool     // Encode omits the value; otherwise it returns an error
-	Instead []string // fields of the same struct that exist since version From
+	Instead []string // the possible successors: fields of the same struct that exist since version From
 }
 
 // Location is a position in a schema and the value of the compared property.

@@ -1,6 +1,10 @@
 package compare
 
-import "github.com/kgen-go/kgen/internal/model"
+import (
+	"slices"
+
+	"github.com/kgen-go/kgen/internal/model"
+)
 
 // This file compares the versions that have a field. Even if the shared versions stay as they
 // are, a field can be lost: the new latest version lacks it, so programs that negotiate stop
@@ -28,7 +32,7 @@ func (c *comparer) compareFieldVersions(f fieldVisit) {
 	d := c.newDifference(f.at, Versions, class, was, is)
 	if isLost {
 		d.Class = worse(class, Source)
-		d.Lost = lossOf(f.new, f.parent.new)
+		d.Lost = lossOf(f)
 	}
 	c.addIn(affected, d)
 }
@@ -54,13 +58,18 @@ func (c *comparer) lostInLatest(f fieldVisit) bool {
 	return f.old.Versions.Contains(oldLatest) && !f.new.Versions.Contains(newLatest)
 }
 
-// lossOf describes the loss of field f of struct s in the latest version.
-func lossOf(f *model.Field, s *model.Struct) *Loss {
-	loss := &Loss{From: f.Versions.High + 1, Omitted: f.Ignorable}
-	for _, other := range s.Fields {
+// lossOf describes the loss of a field in the latest version. Any field that starts where it
+// ends may replace it, unless one of them has taken its old name.
+func lossOf(f fieldVisit) *Loss {
+	loss := &Loss{From: f.new.Versions.High + 1, Omitted: f.new.Ignorable}
+	for _, other := range f.parent.new.Fields {
 		if other.Versions.Low == loss.From {
 			loss.Instead = append(loss.Instead, other.Name)
 		}
+	}
+
+	if slices.Contains(loss.Instead, f.old.Name) {
+		loss.Instead = []string{f.old.Name}
 	}
 	return loss
 }

@@ -19,9 +19,10 @@ type fieldPair struct {
 //   - They were probably renamed, because they have the same struct type.
 //   - They were probably renamed, because they have the same encoding and position.
 //
-// The fields must have a version in common. If there is no such match for a
-// field, the same name is enough. The pairs and the added fields are in the
-// order of to.
+// The fields must have a version in common. Stable versions come first, because
+// an unstable one may give the name of a field to another. If there is no such
+// match for a field, the same name is enough. The pairs and the added fields are
+// in the order of to.
 func pairFields(from, to []*model.Field, in scope) (pairs []fieldPair, added, removed []*model.Field) {
 	p := &pairing{
 		from:    from,
@@ -29,21 +30,9 @@ func pairFields(from, to []*model.Field, in scope) (pairs []fieldPair, added, re
 		partner: map[*model.Field]*model.Field{},
 		taken:   map[*model.Field]bool{},
 	}
-	shareVersion := func(a, b *model.Field) bool {
-		return !in.all.Intersect(a.Versions).Intersect(b.Versions).Empty()
-	}
-	sameName := func(a, b *model.Field) bool { return a.Name == b.Name }
 
-	p.match(func(a, b *model.Field) bool { return sameName(a, b) && shareVersion(a, b) })
-	p.match(func(a, b *model.Field) bool { return a.Tag >= 0 && a.Tag == b.Tag && shareVersion(a, b) })
-	p.match(func(a, b *model.Field) bool {
-		s, t := a.Type.Inner(), b.Type.Inner()
-		sameStruct := s != nil && t != nil && s.Name == t.Name
-		return sameStruct && a.Type.Kind == b.Type.Kind && shareVersion(a, b)
-	})
-	p.match(func(a, b *model.Field) bool {
-		return encoding(a.Type, false) == encoding(b.Type, false) && p.samePosition(a, b, in)
-	})
+	p.matchIn(in.stable)
+	p.matchIn(in.all)
 	p.match(sameName)
 
 	for _, f := range to {
@@ -68,6 +57,26 @@ type pairing struct {
 	taken    map[*model.Field]bool         // old fields that have a partner
 }
 
+// matchIn adds the pairs that have one of the versions in common.
+func (p *pairing) matchIn(versions model.Versions) {
+	shareVersion := func(a, b *model.Field) bool {
+		return !versions.Intersect(a.Versions).Intersect(b.Versions).Empty()
+	}
+
+	p.match(func(a, b *model.Field) bool { return sameName(a, b) && shareVersion(a, b) })
+	p.match(func(a, b *model.Field) bool { return a.Tag >= 0 && a.Tag == b.Tag && shareVersion(a, b) })
+	p.match(func(a, b *model.Field) bool {
+		s, t := a.Type.Inner(), b.Type.Inner()
+		sameStruct := s != nil && t != nil && s.Name == t.Name
+		return sameStruct && a.Type.Kind == b.Type.Kind && shareVersion(a, b)
+	})
+	p.match(func(a, b *model.Field) bool {
+		return encoding(a.Type, false) == encoding(b.Type, false) && p.samePosition(a, b, versions)
+	})
+}
+
+func sameName(a, b *model.Field) bool { return a.Name == b.Name }
+
 // match adds pairs of fields for which same returns true. It skips fields that
 // already have a partner.
 func (p *pairing) match(same func(a, b *model.Field) bool) {
@@ -87,8 +96,8 @@ func (p *pairing) match(same func(a, b *model.Field) bool) {
 // version that has both. This means that they are the first fields, or that the
 // fields before them are a pair. So it also works for several renamed fields in
 // a row.
-func (p *pairing) samePosition(a, b *model.Field, in scope) bool {
-	both := in.all.Intersect(inlineVersions(a)).Intersect(inlineVersions(b))
+func (p *pairing) samePosition(a, b *model.Field, versions model.Versions) bool {
+	both := versions.Intersect(inlineVersions(a)).Intersect(inlineVersions(b))
 	if both.Empty() {
 		return false
 	}
