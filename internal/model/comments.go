@@ -1,24 +1,59 @@
 package model
 
 import (
+	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/kgen-go/kgen/internal/schema"
 )
 
 // comments returns the comment lines between the keys of m. They usually
-// describe the history of the versions. Comments above the object are not
-// included, because they contain the license.
+// describe the history of the versions.
 func (m *messageSpec) comments() []string {
 	root := m.file.Root
 	return paragraphs(append(memberComments(root), root.EndComments))
 }
 
-// comments returns the comment lines before f, between its keys and after it.
-func (f *fieldSpec) comments() []string {
-	groups := [][]schema.Comment{f.node.Comments}
-	groups = append(groups, memberComments(f.node)...)
-	return paragraphs(append(groups, f.node.EndComments, f.node.Trailing))
+var versionNote = regexp.MustCompile(`^Version \d+ `)
+
+// preamble returns the documentation above the opening brace of m. It starts at the first line
+// that begins with the name of m and a space, perhaps after "A" or "An", or like "Version 2 ".
+// Position alone cannot tell it from a license, which may touch the brace.
+func (m *messageSpec) preamble() []string {
+	name := m.name.value + " "
+	lines := paragraphs([][]schema.Comment{m.file.Root.Comments})
+
+	for i, line := range lines {
+		namesMessage := slices.ContainsFunc([]string{"", "A ", "An "}, func(article string) bool {
+			return strings.HasPrefix(line, article+name)
+		})
+		if namesMessage || versionNote.MatchString(line) {
+			return lines[i:]
+		}
+	}
+	return nil
+}
+
+// comments returns the comment lines on a common struct, and after the last field of any struct.
+// The others on its object belong to the message or the field that declares it.
+func (s *structSpec) comments() []string {
+	var groups [][]schema.Comment
+	if s.common {
+		groups = objectComments(s.node)
+	}
+	if fields := s.node.Member("fields"); fields != nil && fields.Value.Kind == schema.Array {
+		groups = append(groups, fields.Value.EndComments)
+	}
+	return paragraphs(groups)
+}
+
+func (f *fieldSpec) comments() []string { return paragraphs(objectComments(f.node)) }
+
+// objectComments returns the comments before v, between its keys and after it.
+func objectComments(v *schema.Value) [][]schema.Comment {
+	groups := append([][]schema.Comment{v.Comments}, memberComments(v)...)
+	return append(groups, v.EndComments, v.Trailing)
 }
 
 // memberComments returns the comments of the members of v, with a group for

@@ -59,7 +59,7 @@ func readMessage(file *schema.File) *messageSpec {
 		flexible:   absent,
 		deprecated: absent,
 	}
-	m.body = &structSpec{message: m}
+	m.body = &structSpec{node: root, message: m}
 
 	for _, member := range root.Members {
 		switch member.Key {
@@ -139,6 +139,7 @@ func (m *messageSpec) readCommon(member *schema.Member) {
 
 		s := &structSpec{
 			objectSpec: objectSpec{level: "struct", pos: v.Pos},
+			node:       v,
 			message:    m,
 			versions:   absent,
 			common:     true,
@@ -217,7 +218,7 @@ func readField(parent *structSpec, node *schema.Value) *fieldSpec {
 		case "about":
 			f.about = f.readText(member).value
 		case "fields":
-			f.inline = &structSpec{message: parent.message, owner: f}
+			f.inline = &structSpec{node: node, message: parent.message, owner: f}
 			f.fieldsPos = member.KeyPos
 			f.inline.readFields(&f.objectSpec, member)
 		default:

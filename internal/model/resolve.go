@@ -12,6 +12,7 @@ func (m *messageSpec) resolve() *Message {
 		Deprecated: m.deprecated.Versions,
 		Unstable:   m.unstable.value == "true",
 		Comments:   m.comments(),
+		Preamble:   m.preamble(),
 		Path:       m.file.Path,
 		File:       m.file.Name,
 		Pos:        m.name.pos,
@@ -49,6 +50,7 @@ func (m *messageSpec) resolve() *Message {
 		if resolved == nil {
 			continue
 		}
+		resolved.Comments = s.comments()
 		for _, f := range s.fields {
 			resolved.Fields = append(resolved.Fields, f.resolve(structs))
 		}

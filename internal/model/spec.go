@@ -136,6 +136,7 @@ type headerSpec struct {
 
 type structSpec struct {
 	objectSpec
+	node     *schema.Value // the object with the key "fields"
 	message  *messageSpec
 	versions versionRange
 	fields   []*fieldSpec

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -22,13 +23,37 @@ func (r *Report) notes() []string {
 
 		was, is := r.highestStable(oldSet, old), r.highestStable(newSet, m)
 		gained := m.Valid.Intersect(model.Versions{Low: was + 1, High: is})
-		for paragraph := range strings.SplitSeq(strings.Join(m.Comments, "\n"), "\n\n") {
+		for _, paragraph := range r.noteCandidates(m) {
 			if words := strings.Fields(paragraph); namesVersion(words, gained) {
 				all.add(strings.Join(words, " "), m.Name)
 			}
 		}
 	}
 	return all.effects()
+}
+
+// fieldNote matches a paragraph on a field that is about a version, such as "Version 4 adds",
+// "Versions 2 and 3 are" or "Starting in v8". Other numbers there are mostly values of the field.
+// It does not match kgen's "Versions 4, default 1".
+var fieldNote = regexp.MustCompile(`(?i)^(\w+ ){0,2}(v\d|version \d|versions (\d+, )*\d+,? (and|to|through) )`)
+
+// noteCandidates returns the paragraphs that may describe the versions of m.
+func (r *Report) noteCandidates(m *model.Message) []string {
+	all := r.current.StructComments(m, m.Body)
+
+	// A history at the top of "fields", as in MetadataRequest, is the comment of a field.
+	for _, f := range m.Body.Fields {
+		for _, paragraph := range r.current.FieldComments(m, f) {
+			if fieldNote.MatchString(paragraph) {
+				all = append(all, paragraph)
+			}
+		}
+	}
+
+	for _, s := range m.Structs {
+		all = append(all, r.current.StructComments(m, s)...)
+	}
+	return all
 }
 
 // namesVersion reports whether a word is the number of one of the versions, as in "6",

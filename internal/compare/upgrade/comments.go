@@ -1,0 +1,49 @@
+package upgrade
+
+import (
+	"strings"
+
+	"github.com/kgen-go/kgen/internal/codegen/gogen"
+	"github.com/kgen-go/kgen/internal/model"
+)
+
+// This file finds the text of the schemas in doc comments. For a package that is only declared,
+// it formats the text as the generator would, so that reports on both kinds quote the same.
+
+// StructComments returns the paragraphs that the schema has on struct s of m, followed by any
+// remarks that kgen added. Those on the body include those on the message.
+func (p *Package) StructComments(m *model.Message, s *model.Struct) []string {
+	name := gogen.StructName(m.Name, s.Name)
+	if _, found := p.decls[name]; !found {
+		return nil
+	}
+
+	doc, isGenerated := p.docs[name]
+	if !isGenerated {
+		doc = name + " is a type.\n\n" + gogen.StructText(m, s)
+	}
+	return strings.Split(strings.Join(schemaComments(doc), "\n"), "\n\n")
+}
+
+// schemaComments returns the lines of a type's doc comment between its first paragraph
+// and its table of fields.
+func schemaComments(doc string) []string {
+	doc = strings.ReplaceAll(doc, "\n\n# ", "\n\n") // a note may be a heading
+	doc, _, _ = strings.Cut(doc, "\n\n\t")
+	_, doc, _ = strings.Cut(doc, "\n\n")
+	return strings.Split(doc, "\n")
+}
+
+// FieldComments is like [Package.StructComments] for a field of the body of m. The result starts
+// with the description of the field, which a doc comment does not set apart.
+func (p *Package) FieldComments(m *model.Message, f *model.Field) []string {
+	if f.Versions.Empty() {
+		return nil
+	}
+
+	doc, isGenerated := p.docs[gogen.StructName(m.Name, "")+"."+gogen.FieldName(f.Name)]
+	if !isGenerated {
+		doc = gogen.FieldText(f)
+	}
+	return strings.Split(doc, "\n\n")
+}
