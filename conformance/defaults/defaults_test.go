@@ -1,5 +1,5 @@
 // Package defaults checks the table of harmful defaults, internal/kafkadata/defaults,
-// against a real broker.
+// against a real broker, and likewise the claims in our descriptions that are easy to get wrong.
 package defaults
 
 import (
@@ -97,7 +97,20 @@ func TestBroker(t *testing.T) {
 			t.Run(path, func(t *testing.T) { trial.check(t, addr) })
 		})
 	}
+	for _, cl := range claims {
+		if !cl.alone {
+			all.Go(func() {
+				t.Run(cl.name, func(t *testing.T) { cl.check(t, addr) })
+			})
+		}
+	}
 	all.Wait()
+
+	for _, cl := range claims {
+		if cl.alone {
+			t.Run(cl.name, func(t *testing.T) { cl.check(t, addr) })
+		}
+	}
 }
 
 func (tr trial) check(t *testing.T, addr string) {

@@ -57,9 +57,9 @@ func (c *client) remaining(tp topic, partition int32) int64 {
 
 func currentRecord() records.Record { return records.Record{Timestamp: time.Now().UnixMilli()} }
 
-// newProduce returns a request for one record, in which Acks has its default.
-func (c *client) newProduce(tp topic, partition int32, opts *records.BuilderOptions, r records.Record) *kafka.ProduceRequest {
-	batch, err := records.Build(opts, r)
+// newProduce returns a request for one batch, in which Acks has its default.
+func (c *client) newProduce(tp topic, partition int32, opts *records.BuilderOptions, rs ...records.Record) *kafka.ProduceRequest {
+	batch, err := records.Build(opts, rs...)
 	check(c.t, err)
 
 	req := kafka.NewProduceRequest()
@@ -71,10 +71,10 @@ func (c *client) newProduce(tp topic, partition int32, opts *records.BuilderOpti
 	return req
 }
 
-// produce appends a batch with one record.
-func (c *client) produce(tp topic, partition int32, r records.Record) {
+// produce appends one batch.
+func (c *client) produce(tp topic, partition int32, rs ...records.Record) {
 	c.t.Helper()
-	req := c.newProduce(tp, partition, nil, r)
+	req := c.newProduce(tp, partition, nil, rs...)
 	req.Acks = -1
 	call(c, req)
 }
