@@ -16,7 +16,7 @@ func TestConstructs(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts the go command")
 	}
-	runProgram(t, slices.Concat(constructs, regressions))
+	checkCases(t, slices.Concat(constructs, regressions))
 }
 
 // construct returns a case with one schema, given without its name and type.
