@@ -55,7 +55,7 @@ func TestCompletionScripts(t *testing.T) {
 	for shell, test := range tests {
 		t.Run(shell, func(t *testing.T) {
 			if _, err := exec.LookPath(shell); err != nil {
-				t.Skipf("%s is missing, so its completion was not tested", shell)
+				t.Skipf("needs %s", shell)
 			}
 
 			output := filepath.Join(t.TempDir(), "output")

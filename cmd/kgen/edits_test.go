@@ -28,7 +28,7 @@ func TestRandomEdits(t *testing.T) {
 	}
 	for _, tool := range []string{"git", "make"} {
 		if _, err := exec.LookPath(tool); err != nil {
-			t.Skip(err)
+			t.Skipf("needs %s", tool)
 		}
 	}
 

@@ -50,7 +50,7 @@ func TestReaders(t *testing.T) {
 	} {
 		t.Run(test.program, func(t *testing.T) {
 			if _, err := exec.LookPath(test.program); err != nil {
-				t.Skipf("SKIPPED: %s is missing", test.program)
+				t.Skipf("needs %s", test.program)
 			}
 
 			script := strings.NewReplacer("TABLE", found[0], "PROGRAM", filepath.Join(dir, "read")).Replace(test.command)
@@ -59,7 +59,7 @@ func TestReaders(t *testing.T) {
 			cmd.Stderr = &stderr
 			out, err := cmd.Output()
 			if err != nil && test.missing != "" && strings.Contains(stderr.String(), test.missing) {
-				t.Skipf("SKIPPED: %s is too old", test.program)
+				t.Skipf("needs a newer %s", test.program)
 			}
 			if err != nil {
 				t.Fatalf("%v\n%s", err, &stderr)

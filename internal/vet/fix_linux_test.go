@@ -16,7 +16,7 @@ func TestFixKeepsOwner(t *testing.T) {
 		t.Fatal(err)
 	}
 	if err := os.Chown(path, uid, gid); err != nil {
-		t.Skip("cannot give the file away:", err)
+		t.Skip("needs permission to give a file away:", err)
 	}
 
 	if err := rewriteFile(path, []byte("old"), []byte("new")); err != nil {
@@ -68,7 +68,7 @@ func limitFileSize(t *testing.T, size uint64) {
 		t.Fatal(err)
 	}
 	if err := syscall.Setrlimit(syscall.RLIMIT_FSIZE, &syscall.Rlimit{Cur: size, Max: before.Max}); err != nil {
-		t.Skip("cannot limit the size of files:", err)
+		t.Skip("needs permission to limit the size of files:", err)
 	}
 	t.Cleanup(func() { syscall.Setrlimit(syscall.RLIMIT_FSIZE, &before) })
 }

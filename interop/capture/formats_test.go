@@ -87,7 +87,7 @@ func TestFormats(t *testing.T) {
 // editcap writes.
 func TestEditcap(t *testing.T) {
 	if _, err := exec.LookPath("editcap"); err != nil {
-		t.Skip("editcap is missing, so the formats were not compared")
+		t.Skip("needs editcap")
 	}
 
 	original := filepath.Join("testdata", "kafka-4.4.0-port-41649.pcap")

@@ -133,7 +133,7 @@ func freeAddress(b *testing.B) string {
 // run runs a command in the background until the benchmark ends.
 func run(b *testing.B, command []string) {
 	if _, err := exec.LookPath(command[0]); err != nil {
-		b.Skipf("%s is missing: %v", command[0], err)
+		b.Skipf("needs %s: %v", command[0], err)
 	}
 	if path, err := exec.LookPath("taskset"); err == nil {
 		command = append([]string{path, "-c", strconv.Itoa(0)}, command...)

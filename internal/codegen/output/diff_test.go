@@ -67,7 +67,7 @@ diff a/gen/kafka/stale.go /dev/null
 func TestDiffApplies(t *testing.T) {
 	git, err := exec.LookPath("git")
 	if err != nil {
-		t.Skip("SKIPPED: git is not installed")
+		t.Skip("needs git")
 	}
 	long := strings.Repeat("line\n\n}\n", 200)
 	tree := map[string]string{

@@ -21,7 +21,7 @@ type listed struct {
 // goList writes a package for each list of files, and loads them for a platform that no name here has.
 func goList(t *testing.T, packages []map[string]string) []listed {
 	if testing.Short() || runtime.GOOS != "linux" {
-		t.Skip("needs the go command, and a file system that accepts any name")
+		t.Skip("starts the go command, with file names that only Linux accepts")
 	}
 
 	root := t.TempDir()

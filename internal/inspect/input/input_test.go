@@ -197,7 +197,7 @@ func TestTools(t *testing.T) {
 				cmd.Stdin = bytes.NewReader(data[:n])
 				text, err := cmd.Output()
 				if err != nil {
-					t.Skipf("SKIPPED: cannot run %s: %v", command, err)
+					t.Skipf("needs %s: %v", args[0], err)
 				}
 
 				got, err := input.Read(text, input.Auto)

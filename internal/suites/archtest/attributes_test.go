@@ -17,7 +17,7 @@ func TestGeneratedFilesAreMarked(t *testing.T) {
 	cmd.Dir = "../../.."
 	list, err := cmd.Output()
 	if err != nil {
-		t.Skip("not a git checkout, so .gitattributes is not tested")
+		t.Skip("needs a git checkout")
 	}
 
 	cmd = exec.Command("git", "check-attr", "--stdin", "linguist-generated")

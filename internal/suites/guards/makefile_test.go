@@ -11,7 +11,7 @@ import (
 // macOS has GNU make 3.81, which ignores .SHELLFLAGS and passes only -c to the shell.
 func TestMakeTargetsFailWithTheirCommands(t *testing.T) {
 	if _, err := exec.LookPath("make"); err != nil || runtime.GOOS == "windows" {
-		t.Skip("NO make or no Unix: the Makefile was not tested")
+		t.Skip("needs make on Unix")
 	}
 
 	makefile, err := os.ReadFile("../../../Makefile")

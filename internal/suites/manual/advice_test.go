@@ -62,7 +62,7 @@ func TestConvertToStandalone(t *testing.T) {
 		t.Skip("runs the go command")
 	}
 	if _, err := exec.LookPath("sh"); err != nil {
-		t.Skip("NO sh: the recipe was not tested")
+		t.Skip("needs sh")
 	}
 	t.Parallel()
 

@@ -73,7 +73,7 @@ func TestStandaloneProxy(t *testing.T) {
 		t.Skip("runs the go command")
 	}
 	if _, err := exec.LookPath("sh"); err != nil {
-		t.Skip("NO sh: the standalone proxy was not tested")
+		t.Skip("needs sh")
 	}
 	t.Parallel()
 

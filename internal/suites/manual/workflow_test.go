@@ -18,7 +18,7 @@ func TestWorkflowsAreValid(t *testing.T) {
 		t.Skip("runs actionlint")
 	}
 	if _, err := exec.LookPath("actionlint"); err != nil {
-		t.Skip("NO actionlint: the workflows in ci.md were not checked")
+		t.Skip("needs actionlint")
 	}
 
 	workflows := map[string]string{"check": blockWith(t, "ci.md", "name: Check generated code"), "upgrade": workflow(t)}

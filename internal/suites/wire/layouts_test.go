@@ -24,7 +24,7 @@ func TestLayouts(t *testing.T) {
 	t.Run("documents", func(t *testing.T) {
 		dir := os.Getenv("KGEN_SEEDS")
 		if dir == "" {
-			t.Skip("KGEN_SEEDS is not set to a directory of documents to compare the table with")
+			t.Skip("needs KGEN_SEEDS, a directory of documents to compare the table with")
 		}
 		checkDocuments(t, dir)
 	})
