@@ -39,6 +39,9 @@ const style = `/* The default width, 750px, cuts off most code blocks. */
 main { overflow-wrap: break-word; }
 .table-wrapper { overflow-x: auto; }
 table { margin-inline: 0; }
+
+/* With the default padding, the table of harmful defaults is too wide for a small laptop. */
+table td, table thead th { padding: 3px 6px; }
 `
 
 // marker is the file by which a later run recognizes the site. mdBook copies it from the book.
