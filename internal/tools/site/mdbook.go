@@ -40,7 +40,8 @@ main { overflow-wrap: break-word; }
 .table-wrapper { overflow-x: auto; }
 table { margin-inline: 0; }
 
-/* With the default padding, the table of harmful defaults is too wide for a small laptop. */
+/* With the default font size and padding, the table of harmful defaults is too wide for a small laptop. */
+table { font-size: 0.9em; }
 table td, table thead th { padding: 3px 6px; }
 `
 
