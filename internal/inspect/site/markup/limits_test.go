@@ -79,7 +79,7 @@ func TestPageOfLargeInputIsLimited(t *testing.T) {
 	}{
 		"capture": {
 			input: captureOf(t, slices.Concat(large, small)),
-			want:  []string{"The request is not shown", "<b>AuthBytes</b>"},
+			want:  []string{"Only the first 256 bytes", "<b>AuthBytes</b>"},
 		},
 		"capture with compressed records": {
 			input: captureOf(t, bytes.Repeat(produceEmptyRecords(t), 40)),
@@ -87,7 +87,11 @@ func TestPageOfLargeInputIsLimited(t *testing.T) {
 		},
 		"frames": {
 			input: slices.Concat(small, large),
-			want:  []string{"<b>AuthBytes</b>", "Further messages are not shown"},
+			want:  []string{"<b>AuthBytes</b>", "Only the first 256 bytes"},
+		},
+		"frames with compressed records": {
+			input: bytes.Repeat(produceEmptyRecords(t), 40),
+			want:  []string{"<b>Acks</b>", "Further messages are not shown"},
 		},
 		"one frame": {
 			input: large,
