@@ -76,6 +76,8 @@ func (a *api) retryAfter(req, resp kwire.Message) retryKind {
 			seen[rejected] = true // the next lookup decides whether the partition exists
 		case !a.readOnly && e.Code == kerror.UnknownServerError:
 			return noRetry // the outcome is unknown
+		case a.periodic && e.Code == kerror.ThrottlingQuotaExceeded:
+			return noRetry // another broker would accept the request, although it is too early
 		default:
 			seen[classify(e.Code)] = true
 		}
