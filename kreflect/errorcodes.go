@@ -3,6 +3,7 @@ package kreflect
 import (
 	"iter"
 	"reflect"
+	"strings"
 
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
@@ -45,7 +46,8 @@ type CodeField struct {
 	// Path is the path to the field, such as "Topics[3].ErrorCode".
 	Path string
 	Code kerror.Code
-	// Message is the ErrorMessage of the same struct, or empty.
+	// Message is the ErrorMessage of the same struct, or empty. A code with a message
+	// of its own gets that one, as AcknowledgeErrorCode gets AcknowledgeErrorMessage.
 	Message string
 }
 
@@ -84,7 +86,7 @@ func (w *errorWalk) structure(s *Struct, v reflect.Value) bool {
 		case f.IsErrorCode() && !f.Tagged.Empty():
 		case f.IsErrorCode():
 			code := kerror.Code(value.Int())
-			if code != kerror.None && !w.yield(CodeField{pathText(w.path), code, s.errorMessage(v)}) {
+			if code != kerror.None && !w.yield(CodeField{pathText(w.path), code, s.errorMessage(f, v)}) {
 				return false
 			}
 		case f.Struct == nil || !f.Struct.hasErrorCodes():
@@ -107,17 +109,33 @@ func (w *errorWalk) structure(s *Struct, v reflect.Value) bool {
 	return true
 }
 
-// errorMessage returns the value of the field ErrorMessage, or "" if s has
-// none.
-func (s *Struct) errorMessage(v reflect.Value) string {
-	f := s.goField("ErrorMessage")
+// errorMessage returns the message in v that explains code, a field of s, or "".
+func (s *Struct) errorMessage(code *Field, v reflect.Value) string {
+	shared, _ := s.stringValue("ErrorMessage", v)
+	own, hasOwnField := s.stringValue(strings.TrimSuffix(code.GoName, "Code")+"Message", v)
+	if !hasOwnField {
+		return shared
+	}
+
+	// The field may be empty because the version lacks it.
+	mainCode := s.goField("ErrorCode")
+	sharedIsTaken := mainCode != nil && mainCode.IsErrorCode() && !v.Field(mainCode.index).IsZero()
+	if own == "" && !sharedIsTaken {
+		return shared
+	}
+	return own
+}
+
+// stringValue returns the value in v of the string field with the given Go name. Null is "".
+func (s *Struct) stringValue(name string, v reflect.Value) (value string, found bool) {
+	f := s.goField(name)
 	switch {
 	case f == nil || f.Kind != String || f.Array:
-		return ""
+		return "", false
 	case f.nullString():
-		return v.Field(f.index).Field(0).String()
+		return v.Field(f.index).Field(0).String(), true
 	}
-	return v.Field(f.index).String()
+	return v.Field(f.index).String(), true
 }
 
 // hasErrorCodes reports whether s or a struct nested in it has an error code
