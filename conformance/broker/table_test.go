@@ -277,6 +277,16 @@ func groupRows(t *testing.T) []row {
 			request: &kafka.HeartbeatRequest{GroupId: tableGroup, MemberId: member}},
 		{name: "SyncGroup of an unknown member", version: 4,
 			request: &kafka.SyncGroupRequest{GroupId: tableGroup, MemberId: member}},
+		{name: "SyncGroup without a protocol type", version: 5,
+			request: &kafka.SyncGroupRequest{GroupId: tableGroup, ProtocolName: kwire.StringOf("range")}},
+		{name: "SyncGroup without a protocol name", version: 5,
+			request: &kafka.SyncGroupRequest{GroupId: tableGroup, ProtocolType: kwire.StringOf("consumer")}},
+		{name: "SyncGroup of an unknown member with an empty protocol", version: 5,
+			request: &kafka.SyncGroupRequest{
+				GroupId:      tableGroup,
+				ProtocolType: kwire.StringOf(""),
+				ProtocolName: kwire.StringOf(""),
+			}},
 		{name: "LeaveGroup of an unknown member", version: 5,
 			request: &kafka.LeaveGroupRequest{
 				GroupId: tableGroup,
