@@ -12,6 +12,8 @@ import (
 
 	"github.com/kgen-go/kgen/conformance/internal/cluster"
 	"github.com/kgen-go/kgen/examples/client"
+	"github.com/kgen-go/kgen/internal/testing/strictclient"
+	"github.com/kgen-go/kgen/kapi"
 )
 
 type broker struct{ *cluster.Broker }
@@ -44,11 +46,15 @@ func theBroker(t *testing.T) broker {
 
 func (b broker) dial(t *testing.T) *client.Client {
 	t.Helper()
-	c, err := client.Dial(t.Context(), b.Addr, "kgen")
-	if err != nil {
-		t.Fatal(err)
-	}
+	return strictclient.Dial(t, b.Addr)
+}
+
+func (b broker) connect(t *testing.T) *kapi.Cluster {
+	t.Helper()
+	c, err := kapi.Connect(t.Context(), b.Addr, "kgen")
+	must(t, "Connect", err)
 	t.Cleanup(func() { c.Close() })
+	c.Patience = cluster.Patience
 	return c
 }
 
