@@ -31,10 +31,10 @@ func buildTopicLister(t *testing.T) string {
 	page, err := os.ReadFile(root + "/docs/frames.md")
 	must(t, "reading the guide", err)
 	initArgs := regexp.MustCompile(`go tool kgen (init .*)`).FindSubmatch(page)
-	source := regexp.MustCompile("(// topics/main.go[^`]*)```").FindSubmatch(page)
-	if initArgs == nil || source == nil {
-		t.Fatal("the guide lacks kgen init or topics/main.go")
+	if initArgs == nil {
+		t.Fatal("the guide lacks kgen init")
 	}
+	source := goBlock(t, "frames.md", "// topics/main.go")
 
 	module := t.TempDir()
 	kgen, program := filepath.Join(module, "kgen.exe"), filepath.Join(module, "topics.exe")
@@ -42,8 +42,38 @@ func buildTopicLister(t *testing.T) string {
 	run(t, module, "go", "mod", "init", "example.com/app")
 	run(t, module, kgen, strings.Fields(string(initArgs[1]))...)
 
-	must(t, "saving the program", os.WriteFile(filepath.Join(module, "main.go"), source[1], 0o644))
+	must(t, "saving the program", os.WriteFile(filepath.Join(module, "main.go"), []byte(source), 0o644))
 	run(t, module, "go", "build", "-o", program, ".")
+	return program
+}
+
+// goBlock returns the Go block of a page in docs that starts with prefix.
+func goBlock(t *testing.T, page, prefix string) string {
+	t.Helper()
+	text, err := os.ReadFile(root + "/docs/" + page)
+	must(t, "reading the guide", err)
+
+	_, rest, found := strings.Cut(string(text), "```go\n"+prefix)
+	if !found {
+		t.Fatalf("%s has no block that starts with %q", page, prefix)
+	}
+	rest, _, _ = strings.Cut(rest, "```")
+	return prefix + rest
+}
+
+// buildProgram compiles a program that connects to b instead of the manual's address, and
+// returns its path.
+func (b broker) buildProgram(t *testing.T, source string) string {
+	t.Helper()
+	const manualAddr = "localhost:9092"
+	if !strings.Contains(source, manualAddr) {
+		t.Fatalf("the program does not connect to %s", manualAddr)
+	}
+
+	dir := t.TempDir()
+	file, program := filepath.Join(dir, "main.go"), filepath.Join(dir, "main.exe")
+	must(t, "saving the program", os.WriteFile(file, []byte(strings.ReplaceAll(source, manualAddr, b.Addr)), 0o644))
+	run(t, ".", "go", "build", "-o", program, file)
 	return program
 }
 

@@ -68,31 +68,36 @@ func ExampleReader() {
 // records of aborted transactions. It also lists these transactions, so that
 // the client can skip their records.
 func ExampleReader_Batches() {
-	batch := func(producer, offset int64, control bool, rec records.Record) []byte {
-		rec.Timestamp = 1_700_000_000_000
+	batch := func(producer, offset int64, control bool, recs ...records.Record) []byte {
+		for i := range recs {
+			recs[i].Timestamp = 1_700_000_000_000
+		}
 		b, err := records.Build(&records.BuilderOptions{
 			BaseOffset:    offset,
 			Control:       control,
 			Transactional: true,
 			Producer:      &records.Producer{ID: producer},
-		}, rec)
+		}, recs...)
 		if err != nil {
 			log.Fatal(err)
 		}
 		return b
 	}
 
+	const fetchOffset = 1 // inside the first batch
 	data := slices.Concat(
-		batch(42, 0, false, records.Record{Value: []byte("first try")}),
-		batch(43, 1, false, records.Record{Value: []byte("another producer")}),
-		batch(43, 2, true, records.EndTxnMarker{Type: records.Abort}.Record(0)),
-		batch(42, 3, true, records.EndTxnMarker{Type: records.Abort}.Record(0)),
-		batch(42, 4, false, records.Record{Value: []byte("second try")}),
-		batch(42, 5, true, records.EndTxnMarker{Type: records.Commit}.Record(0)),
+		batch(41, 0, false, records.Record{Value: []byte("already read")}, records.Record{Value: []byte("unread")}),
+		batch(41, 2, true, records.EndTxnMarker{Type: records.Commit}.Record(0)),
+		batch(42, 3, false, records.Record{Value: []byte("first try")}),
+		batch(43, 4, false, records.Record{Value: []byte("another producer")}),
+		batch(43, 5, true, records.EndTxnMarker{Type: records.Abort}.Record(0)),
+		batch(42, 6, true, records.EndTxnMarker{Type: records.Abort}.Record(0)),
+		batch(42, 7, false, records.Record{Value: []byte("second try")}),
+		batch(42, 8, true, records.EndTxnMarker{Type: records.Commit}.Record(0)),
 	)
 	// These are the AbortedTransactions of the response, in the order in which they ended.
 	type transaction struct{ ProducerID, FirstOffset int64 }
-	aborted := []transaction{{43, 1}, {42, 0}}
+	aborted := []transaction{{43, 4}, {42, 3}}
 
 	slices.SortFunc(aborted, func(a, b transaction) int { return cmp.Compare(a.FirstOffset, b.FirstOffset) })
 	aborting := make(map[int64]bool) // the producers whose current transaction will be aborted
@@ -112,6 +117,9 @@ func ExampleReader_Batches() {
 			if err != nil {
 				log.Fatal(err)
 			}
+			if rec.Offset < fetchOffset {
+				continue
+			}
 			if !control {
 				fmt.Printf("%d: %s\n", rec.Offset, rec.Value)
 			} else if kind, err := rec.ControlType(); err == nil && kind == records.Abort {
@@ -119,7 +127,9 @@ func ExampleReader_Batches() {
 			}
 		}
 	}
-	// Output: 4: second try
+	// Output:
+	// 1: unread
+	// 7: second try
 }
 
 // A producer sends one batch after another. When a batch is full, the Builder
