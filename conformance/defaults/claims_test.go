@@ -28,7 +28,7 @@ type quote struct {
 	words string
 }
 
-var claims = slices.Concat(recordClaims, specialClaims)
+var claims = slices.Concat(recordClaims, groupClaims, shareClaims, transactionClaims, securityClaims, clusterClaims, specialClaims)
 
 func (cl claim) check(t *testing.T, addr string) {
 	// A trial can also fail in a step before its outcome.
@@ -47,7 +47,7 @@ func (cl claim) check(t *testing.T, addr string) {
 
 func TestClaimsQuoteTheDescriptions(t *testing.T) {
 	all := descriptions(t)
-	for _, cl := range claims {
+	for _, cl := range slices.Concat(claims, []claim{lastClaim}) {
 		t.Run(cl.name, func(t *testing.T) {
 			if len(cl.quotes) == 0 {
 				t.Error("the claim quotes no description")

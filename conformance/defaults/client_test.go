@@ -36,8 +36,12 @@ type client struct {
 
 func newClient(t *testing.T, addr string) *client {
 	t.Helper()
+	return connect(t, addr, kapi.Config{SASL: kapi.SASL{Mechanism: "PLAIN", User: "alice", Password: "secret"}})
+}
+
+func connect(t *testing.T, addr string, config kapi.Config) *client {
+	t.Helper()
 	c := &client{t: t, addr: addr, name: "n" + rand.Text()}
-	config := kapi.Config{SASL: kapi.SASL{Mechanism: "PLAIN", User: "alice", Password: "secret"}}
 	c.await(func() (err error) {
 		c.conn, err = config.Open(t.Context(), addr)
 		return err
@@ -86,9 +90,9 @@ func send[R kwire.Message](c *client, req kapi.Request[R]) R {
 	return sendVersion(c, req, c.newest(req))
 }
 
-// callVersion returns a response without error codes. It repeats req after errors that
-// pass, such as those of a coordinator that is still loading.
-func callVersion[R kwire.Message](c *client, req kapi.Request[R], version int16) (resp R) {
+// sendUntilFinal repeats req after errors that pass, such as those of a coordinator that
+// is still loading. The response may contain other error codes.
+func sendUntilFinal[R kwire.Message](c *client, req kapi.Request[R], version int16) (resp R) {
 	c.t.Helper()
 	c.await(func() error {
 		resp = sendVersion(c, req, version)
@@ -97,6 +101,19 @@ func callVersion[R kwire.Message](c *client, req kapi.Request[R], version int16)
 		}
 		return nil
 	})
+	return resp
+}
+
+// finalCode returns the first error code that repeating req does not cure.
+func finalCode[R kwire.Message](c *client, req kapi.Request[R]) kerror.Code {
+	c.t.Helper()
+	return firstCode(sendUntilFinal(c, req, c.newest(req)))
+}
+
+// callVersion is like sendUntilFinal, but returns a response without error codes.
+func callVersion[R kwire.Message](c *client, req kapi.Request[R], version int16) R {
+	c.t.Helper()
+	resp := sendUntilFinal(c, req, version)
 	check(c.t, kapi.Err(resp))
 	return resp
 }

@@ -9,6 +9,8 @@ import (
 
 var configTrials = map[string]trial{
 	"AlterConfigsRequest.Resources.Configs":                  {alterConfigs, `"-1"`, `"86400000"`},
+	"AlterConfigsRequest.Resources.Configs.Value":            {replaceCleanupPolicy, `""`, `"compact"`},
+	"CreateTopicsRequest.Topics.Configs.Value":               {createWithCleanupPolicy, `""`, `"compact"`},
 	"IncrementalAlterConfigsRequest.Resources.Configs.Value": {alterCleanupPolicy, `""`, `"compact"`},
 
 	"DescribeConfigsRequest.Resources.ResourceName":    omits(describeBroker),
@@ -78,6 +80,31 @@ func alterCleanupPolicy(c *client, set bool) string {
 	}
 	c.setConfig(kenum.ConfigResourceTypeTopic, tp.name, "cleanup.policy", value)
 	return c.config(kenum.ConfigResourceTypeTopic, tp.name, "cleanup.policy").String()
+}
+
+func replaceCleanupPolicy(c *client, set bool) string {
+	tp := c.newTopic()
+	req := kafka.NewAlterConfigsRequest()
+	entry := kwire.Add(&req.Resources)
+	entry.ResourceType, entry.ResourceName = int8(kenum.ConfigResourceTypeTopic), tp.name
+	config := kwire.Add(&entry.Configs)
+	config.Name = "cleanup.policy"
+	if set {
+		config.Value = kwire.StringOf("compact")
+	}
+	call(c, req)
+
+	c.settle()
+	return c.config(kenum.ConfigResourceTypeTopic, tp.name, config.Name).String()
+}
+
+func createWithCleanupPolicy(c *client, set bool) string {
+	config := kafka.NewCreateTopicsRequestCreatableTopicConfig()
+	config.Name = "cleanup.policy"
+	if set {
+		config.Value = kwire.StringOf("compact")
+	}
+	return c.config(kenum.ConfigResourceTypeTopic, c.newTopic(*config).name, config.Name).String()
 }
 
 func describeBroker(c *client, set bool) bool {

@@ -7,6 +7,7 @@ import (
 	"bytes"
 	"io/fs"
 	"maps"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -19,8 +20,8 @@ import (
 	"github.com/kgen-go/kgen/internal/testing/generated"
 )
 
-// settings enable ACLs, delegation tokens, which need SASL, automatic topic creation
-// and prompt retention. Locks on shared records outlast a slow trial.
+// settings enable ACLs, delegation tokens, which need SASL, automatic topic creation, prompt
+// retention and an early snapshot. Sessions and locks on shared records outlast a slow trial.
 const settings = `
 listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:SASL_PLAINTEXT,BROKER:PLAINTEXT
 sasl.enabled.mechanisms=PLAIN
@@ -31,6 +32,13 @@ delegation.token.secret.key=test
 auto.create.topics.enable=true
 log.initial.task.delay.ms=0
 log.retention.check.interval.ms=100
+metadata.log.max.snapshot.interval.ms=5000
+group.consumer.session.timeout.ms=600000
+group.consumer.max.session.timeout.ms=600000
+group.streams.session.timeout.ms=600000
+group.streams.max.session.timeout.ms=600000
+group.share.session.timeout.ms=600000
+group.share.max.session.timeout.ms=600000
 group.share.record.lock.duration.ms=600000
 group.share.max.record.lock.duration.ms=600000
 `
@@ -69,6 +77,12 @@ var citations = map[string]citation{
 		class:    "org.apache.kafka.controller.ReplicationControlManager",
 		method:   "cancelPartitionReassignment",
 		does:     "is what the controller calls for null replicas",
+	},
+	"ListPartitionReassignmentsRequest.Topics.PartitionIndexes": {
+		artifact: "kafka-metadata",
+		class:    "org.apache.kafka.controller.ReplicationControlManager",
+		method:   "listReassigningTopic",
+		does:     "looks only at the listed partitions, and omits a topic in which none of them is moving",
 	},
 	"FetchResponse.Responses.Partitions.Records": {
 		artifact: "kafka-clients",
@@ -111,6 +125,9 @@ func TestBroker(t *testing.T) {
 			t.Run(cl.name, func(t *testing.T) { cl.check(t, addr) })
 		}
 	}
+
+	t.Run(lastClaim.name, func(t *testing.T) { lastClaim.check(t, addr) })
+	brokers.Brokers[0].Kill() // without a registration, it cannot shut down in an orderly way
 }
 
 func (tr trial) check(t *testing.T, addr string) {
@@ -129,7 +146,8 @@ func TestEveryFieldHasEvidence(t *testing.T) {
 			listed[f.Path] = true
 			_, tried := trials[f.Path]
 			_, cited := citations[f.Path]
-			if !tried && !cited {
+			triedLast := slices.ContainsFunc(lastClaim.quotes, func(q quote) bool { return q.of == f.Path })
+			if !tried && !triedLast && !cited {
 				t.Errorf("%s has neither a trial nor a citation of Kafka's source", f.Path)
 			}
 		}

@@ -18,6 +18,12 @@ var groupTrials = map[string]trial{
 	"OffsetDeleteRequest.Topics.Partitions": {deleteOffset, "offset 7", "offset -1"},
 	"ShareFetchRequest.MaxRecords":          {shareWithMaxRecords, "[]", "[1 to 1]"},
 	"ShareFetchRequest.BatchSize":           {shareWithBatchSize, "[1 to 0 1 to 1]", "[1 to 1]"},
+	"ShareFetchRequest.MaxWaitMs":           shareSpins("MaxWaitMs"),
+	"ShareFetchRequest.MinBytes":            shareSpins("MinBytes"),
+	"SyncGroupRequest.ProtocolType":         syncFails("ProtocolType"),
+	"SyncGroupRequest.ProtocolName":         syncFails("ProtocolName"),
+
+	"OffsetCommitRequest.Topics.Partitions.CommittedOffset": {commitSearchResult, "offset -1", "offset 1"},
 
 	"OffsetFetchRequest.Topics":                         omits(oldOffsetsOfAll),
 	"OffsetFetchRequest.Topics.PartitionIndexes":        omits(oldOffsetsOfTopic),
@@ -43,15 +49,21 @@ func (c *client) findCoordinator(kind kenum.CoordinatorType) {
 func (c *client) newCommittedTopic() topic {
 	c.t.Helper()
 	tp := c.newTopic()
+	c.commitOffset(tp, 7)
+	return tp
+}
+
+// commitOffset sets the group's offset in partition 0.
+func (c *client) commitOffset(tp topic, offset int64) {
+	c.t.Helper()
 	c.findCoordinator(kenum.CoordinatorTypeGroup)
 
 	req := kafka.NewOffsetCommitRequest()
 	req.GroupId = c.name
 	entry := kwire.Add(&req.Topics)
 	entry.Name, entry.TopicId = tp.name, tp.id
-	kwire.Add(&entry.Partitions).CommittedOffset = 7
+	kwire.Add(&entry.Partitions).CommittedOffset = offset
 	call(c, req)
-	return tp
 }
 
 // committed returns the group's offset in partition 0.
@@ -125,6 +137,47 @@ func deleteOffset(c *client, set bool) string {
 	}
 	call(c, req)
 	return fmt.Sprint("offset ", c.committed(tp))
+}
+
+// commitSearchResult resets a group to a time after the last record. Afterward, -1 is the
+// same answer as for a group that has never committed.
+func commitSearchResult(c *client, set bool) string {
+	tp, r := c.newCommittedTopic(), currentRecord()
+	c.produce(tp, 0, r)
+
+	offset := c.offset(tp, 0, r.Timestamp+1)
+	if set {
+		offset = c.offset(tp, 0, latest)
+	}
+	c.commitOffset(tp, offset)
+	return fmt.Sprint("offset ", c.committed(tp))
+}
+
+// joinAsOnlyMember joins a classic group, and returns the request that ends the rebalance.
+func (c *client) joinAsOnlyMember() *kafka.SyncGroupRequest {
+	c.t.Helper()
+	c.findCoordinator(kenum.CoordinatorTypeGroup)
+	join := kafka.NewJoinGroupRequest()
+	join.GroupId, join.ProtocolType = c.name, "test"
+	join.SessionTimeoutMs, join.RebalanceTimeoutMs = ampleMs, ampleMs
+	kwire.Add(&join.Protocols).Name = "test"
+	join.MemberId = sendUntilFinal(c, join, c.newest(join)).MemberId // with MEMBER_ID_REQUIRED
+	member := call(c, join)
+
+	sync := kafka.NewSyncGroupRequest()
+	sync.GroupId, sync.GenerationId, sync.MemberId = c.name, member.GenerationId, member.MemberId
+	sync.ProtocolType, sync.ProtocolName = member.ProtocolType, member.ProtocolName
+	return sync
+}
+
+func syncFails(field string) trial {
+	return fails(kerror.InconsistentGroupProtocol, func(c *client, set bool) kwire.Message {
+		req := c.joinAsOnlyMember()
+		if !set {
+			unset(req, field)
+		}
+		return sendUntilFinal(c, req, c.newest(req))
+	})
 }
 
 // joinSecondMember returns whether the broker lets a second member wait for the first one
@@ -224,6 +277,21 @@ func shareWithBatchSize(c *client, set bool) string {
 		req.BatchSize = req.MaxRecords
 	}
 	return fmt.Sprint(acquired(call(c, req)))
+}
+
+func shareSpins(field string) trial {
+	run := func(c *client, set bool) string {
+		req := c.newShareSession()
+		req.MaxRecords, req.BatchSize = 500, 500
+		call(c, req) // acquires the last record
+
+		req.ShareSessionEpoch++
+		if !set {
+			unset(req, field)
+		}
+		return c.respondsOrWaits(req, c.newest(req), !set)
+	}
+	return trial{run: run, harmful: responds, control: waits}
 }
 
 func shareOffsetsOfAll(c *client, set bool) bool {

@@ -14,6 +14,7 @@ import (
 
 var recordTrials = map[string]trial{
 	"DeleteRecordsRequest.Topics.Partitions.Offset":    {deleteRecords, "0 of 2 records remain", "1 of 2 records remain"},
+	"DeleteRecordsRequest.Topics.Partitions":           {deleteInTopic, "1 records remain", "0 records remain"},
 	"ProduceRequest.TopicData.PartitionData.Records":   {retainRecord, "0 records remain", "1 records remain"},
 	"ProduceRequest.Acks":                              {produceWithAcks, "no response", responds},
 	"FetchRequest.Topics.Partitions.PartitionMaxBytes": {fetchTwoPartitions, "1 and 0 records", "2 and 2 records"},
@@ -23,8 +24,9 @@ var recordTrials = map[string]trial{
 	"ListOffsetsRequest.ReplicaId":                     {listOpenTransaction, "offset 1", "offset 0"},
 	"EndTxnRequest.Committed":                          {endTransaction, "1 aborted transactions", "0 aborted transactions"},
 
-	"FetchRequest.Topics.Partitions":        omits(fetchTopic),
-	"InitProducerIdRequest.TransactionalId": fails(kerror.InvalidRequest, initProducer),
+	"FetchRequest.Topics.Partitions":             omits(fetchTopic),
+	"InitProducerIdRequest.TransactionalId":      fails(kerror.InvalidRequest, initProducer),
+	"InitProducerIdRequest.TransactionTimeoutMs": fails(kerror.InvalidTransactionTimeout, initWithTimeout),
 }
 
 const (
@@ -42,7 +44,8 @@ func newListOffsets(tp topic) (*kafka.ListOffsetsRequest, *kafka.ListOffsetsRequ
 	return req, kwire.Add(&entry.Partitions)
 }
 
-// offset returns the latest or earliest offset of a partition, for a consumer of committed records.
+// offset returns the latest or earliest offset of a partition, or that of a time, for a
+// consumer of committed records.
 func (c *client) offset(tp topic, partition int32, which int64) int64 {
 	c.t.Helper()
 	req, p := newListOffsets(tp)
@@ -107,6 +110,21 @@ func deleteRecords(c *client, set bool) string {
 	}
 	call(c, req)
 	return fmt.Sprintf("%d of 2 records remain", c.remaining(tp, 0))
+}
+
+func deleteInTopic(c *client, set bool) string {
+	tp := c.newTopic()
+	c.produce(tp, 0, currentRecord())
+
+	req := kafka.NewDeleteRecordsRequest()
+	req.TimeoutMs = ampleMs
+	entry := kwire.Add(&req.Topics)
+	entry.Name = tp.name
+	if set {
+		kwire.Add(&entry.Partitions).Offset = 1
+	}
+	call(c, req)
+	return fmt.Sprintf("%d records remain", c.remaining(tp, 0))
 }
 
 func retainRecord(c *client, set bool) string {
@@ -209,13 +227,20 @@ func listEmptyPartition(c *client, set bool) string {
 	return fmt.Sprint("offset ", call(c, req).Topics[0].Partitions[0].Offset)
 }
 
+// newInitTransactions returns a valid request for the client's transactional ID.
+func (c *client) newInitTransactions() *kafka.InitProducerIdRequest {
+	c.t.Helper()
+	c.findCoordinator(kenum.CoordinatorTypeTransaction)
+	req := kafka.NewInitProducerIdRequest()
+	req.TransactionalId, req.TransactionTimeoutMs = kwire.StringOf(c.name), ampleMs
+	return req
+}
+
 // beginTransaction writes one record to partition 0 in a transaction, and returns the
 // request that ends it, in which Committed has its default.
 func (c *client) beginTransaction(tp topic) *kafka.EndTxnRequest {
 	c.t.Helper()
-	c.findCoordinator(kenum.CoordinatorTypeTransaction)
-	start := kafka.NewInitProducerIdRequest()
-	start.TransactionalId, start.TransactionTimeoutMs = kwire.StringOf(c.name), ampleMs
+	start := c.newInitTransactions()
 	producer := call(c, start)
 
 	opts := &records.BuilderOptions{
@@ -255,6 +280,14 @@ func endTransaction(c *client, set bool) string {
 	fetch := newFetch(tp, 0)
 	fetch.IsolationLevel = readCommitted
 	return fmt.Sprintf("%d aborted transactions", len(call(c, fetch).Responses[0].Partitions[0].AbortedTransactions))
+}
+
+func initWithTimeout(c *client, set bool) kwire.Message {
+	req := c.newInitTransactions()
+	if !set {
+		unset(req, "TransactionTimeoutMs")
+	}
+	return sendUntilFinal(c, req, c.newest(req))
 }
 
 func initProducer(c *client, set bool) kwire.Message {

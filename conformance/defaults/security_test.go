@@ -32,6 +32,7 @@ var securityTrials = map[string]trial{
 	"DeleteAclsRequest.Filters.Operation":          deleteHangsUp("Operation"),
 	"DeleteAclsRequest.Filters.PermissionType":     deleteHangsUp("PermissionType"),
 
+	"CreateDelegationTokenRequest.OwnerPrincipalType": fails(kerror.DelegationTokenOwnerMismatch, renewAsOwner),
 	"DescribeDelegationTokenRequest.Owners":           omits(describeTokens),
 	"ExpireDelegationTokenRequest.ExpiryTimePeriodMs": {expireToken, "the token has expired", "the token is valid"},
 }
@@ -155,9 +156,35 @@ func (c *client) newToken() (hmac []byte) {
 		return false
 	})
 
-	renew := &kafka.RenewDelegationTokenRequest{Hmac: token.Hmac, RenewPeriodMs: int64(ampleMs)}
-	c.until("the controller knows the token", func() bool { return send(c, renew).ErrorCode == kerror.None })
+	check(c.t, c.renewOnceKnown(token.Hmac).ErrorCode.Err())
 	return token.Hmac
+}
+
+// newTokenForSelf returns a request that names the client's own user as the owner, and in
+// which OwnerPrincipalType has its default.
+func newTokenForSelf() *kafka.CreateDelegationTokenRequest {
+	req := kafka.NewCreateDelegationTokenRequest()
+	req.OwnerPrincipalName = kwire.StringOf("alice")
+	return req
+}
+
+// renewOnceKnown tries to renew a token, as soon as the controller knows it.
+func (c *client) renewOnceKnown(hmac []byte) (resp *kafka.RenewDelegationTokenResponse) {
+	c.t.Helper()
+	req := &kafka.RenewDelegationTokenRequest{Hmac: hmac, RenewPeriodMs: int64(ampleMs)}
+	c.until("the controller knows the token", func() bool {
+		resp = send(c, req)
+		return resp.ErrorCode != kerror.DelegationTokenNotFound
+	})
+	return resp
+}
+
+func renewAsOwner(c *client, set bool) kwire.Message {
+	req := newTokenForSelf()
+	if set {
+		req.OwnerPrincipalType = kwire.StringOf("User")
+	}
+	return c.renewOnceKnown(call(c, req).Hmac)
 }
 
 func describeTokens(c *client, set bool) bool {

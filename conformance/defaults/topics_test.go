@@ -37,10 +37,15 @@ type topic struct {
 // newTopic creates a topic and waits until the broker leads its partitions.
 func (c *client) newTopic(configs ...kafka.CreateTopicsRequestCreatableTopicConfig) topic {
 	c.t.Helper()
+	return c.newTopicNamed(rand.Text(), configs...)
+}
+
+func (c *client) newTopicNamed(name string, configs ...kafka.CreateTopicsRequestCreatableTopicConfig) topic {
+	c.t.Helper()
 	req := kafka.NewCreateTopicsRequest()
 	req.TimeoutMs = ampleMs
 	entry := kwire.Add(&req.Topics)
-	entry.Name, entry.NumPartitions, entry.ReplicationFactor, entry.Configs = rand.Text(), 2, 1, configs
+	entry.Name, entry.NumPartitions, entry.ReplicationFactor, entry.Configs = name, 2, 1, configs
 
 	created := topic{name: entry.Name, id: call(c, req).Topics[0].TopicId}
 	c.offset(created, 0, latest)

@@ -1,0 +1,182 @@
+package defaults
+
+import (
+	"fmt"
+
+	"github.com/kgen-go/kgen/gen/groupcoordinator"
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kenum"
+	"github.com/kgen-go/kgen/kwire"
+	"github.com/kgen-go/kgen/kwire/records"
+)
+
+var groupClaims = []claim{
+	{
+		name: "SyncGroupNeedsProtocol",
+		quotes: []quote{
+			{"SyncGroupRequest.ProtocolType", "Null fails with INCONSISTENT_GROUP_PROTOCOL"},
+			{"SyncGroupRequest.ProtocolName", "Null fails with INCONSISTENT_GROUP_PROTOCOL"},
+		},
+		run:  syncWithNulls,
+		want: "null type: INCONSISTENT_GROUP_PROTOCOL, null name: INCONSISTENT_GROUP_PROTOCOL, both set: NONE",
+	},
+	{
+		name: "StaticConsumerLeavesWithInstanceID",
+		quotes: []quote{
+			{"ConsumerGroupHeartbeatRequest.InstanceId", "must when MemberEpoch is 0 or -2"},
+		},
+		run:  leaveAsStaticConsumer,
+		want: "unset: INVALID_REQUEST, set: NONE",
+	},
+	{
+		name: "StoredMemberHasEmptyRegex",
+		quotes: []quote{
+			{"ConsumerGroupMemberMetadataValue.SubscribedTopicRegex", "empty or null when it uses none"},
+		},
+		run:  storedRegex,
+		want: `""`,
+	},
+	{
+		name: "StaticStreamsMemberLeavesWithInstanceID",
+		quotes: []quote{
+			{"StreamsGroupHeartbeatRequest.InstanceId", "must when MemberEpoch is 0 or -2"},
+		},
+		run:  leaveAsStaticStreamsMember,
+		want: "unset: INVALID_REQUEST, set: NONE",
+	},
+	{
+		name: "StreamsMemberRejoinsWithTimeout",
+		quotes: []quote{
+			{"StreamsGroupHeartbeatRequest.RebalanceTimeoutMs", "required whenever MemberEpoch is 0"},
+		},
+		run:  rejoinWithoutTimeout,
+		want: "unset: INVALID_REQUEST, set: NONE",
+	},
+	{
+		name: "RejoiningRemovesUserEndpoint",
+		quotes: []quote{
+			{"StreamsGroupHeartbeatRequest.UserEndpoint", "With MemberEpoch 0, null removes the stored address"},
+		},
+		run:  rejoinWithoutEndpoint,
+		want: "stored after a heartbeat: true, after rejoining: false",
+	},
+}
+
+// leaveTemporarily is the epoch with which a static member leaves and keeps its assignment.
+const leaveTemporarily = -2
+
+// unsetThenSet sends a request that lacks a field, and then the complete one as a control.
+func unsetThenSet[R kwire.Message](c *client, lacking, complete kapi.Request[R]) string {
+	c.t.Helper()
+	return fmt.Sprintf("unset: %v, set: %v", finalCode(c, lacking), finalCode(c, complete))
+}
+
+func syncWithNulls(c *client) string {
+	req := c.joinAsOnlyMember()
+	noType, noName := *req, *req
+	noType.ProtocolType, noName.ProtocolName = kwire.NullString{}, kwire.NullString{}
+	return fmt.Sprintf("null type: %v, null name: %v, both set: %v",
+		finalCode(c, &noType), finalCode(c, &noName), finalCode(c, req))
+}
+
+// joinAsStaticConsumer subscribes to a topic by name, and returns the request that it sent.
+func (c *client) joinAsStaticConsumer() *kafka.ConsumerGroupHeartbeatRequest {
+	c.t.Helper()
+	c.findCoordinator(kenum.CoordinatorTypeGroup)
+	req := kafka.NewConsumerGroupHeartbeatRequest()
+	req.GroupId, req.MemberId, req.InstanceId = c.name, c.name, kwire.StringOf(c.name)
+	req.RebalanceTimeoutMs, req.SubscribedTopicNames = ampleMs, []string{c.name}
+	req.TopicPartitions = []kafka.ConsumerGroupHeartbeatRequestTopicPartitions{}
+	call(c, req)
+	return req
+}
+
+func leaveAsStaticConsumer(c *client) string {
+	req := c.joinAsStaticConsumer()
+	req.MemberEpoch = leaveTemporarily
+	lacking := *req
+	lacking.InstanceId = kwire.NullString{}
+	return unsetThenSet(c, &lacking, req)
+}
+
+// coordinatorLog returns the records of an internal topic, without tombstones.
+func (c *client) coordinatorLog(name string) (log []records.Record) {
+	c.t.Helper()
+	const lastFetchByName = 12
+	resp := callVersion(c, newFetch(topic{name: name}, 0), lastFetchByName)
+	for r, err := range records.Iterate(resp.Responses[0].Partitions[0].Records, nil) {
+		check(c.t, err)
+		if r.Value != nil {
+			log = append(log, r)
+		}
+	}
+	return log
+}
+
+func storedRegex(c *client) string {
+	c.joinAsStaticConsumer()
+	for _, r := range c.coordinatorLog("__consumer_offsets") {
+		key, err := groupcoordinator.DecodeKey(r.Key)
+		check(c.t, err)
+		if member, ok := key.(*groupcoordinator.ConsumerGroupMemberMetadataKey); ok && member.GroupId == c.name {
+			value, _, err := groupcoordinator.DecodeValue(key, r.Value)
+			check(c.t, err)
+			return value.(*groupcoordinator.ConsumerGroupMemberMetadataValue).SubscribedTopicRegex.String()
+		}
+	}
+	return "the log lacks the member"
+}
+
+// newStreamsJoin returns the first heartbeat of a dynamic member.
+func (c *client) newStreamsJoin() *kafka.StreamsGroupHeartbeatRequest {
+	c.t.Helper()
+	c.findCoordinator(kenum.CoordinatorTypeGroup)
+	req := kafka.NewStreamsGroupHeartbeatRequest()
+	req.GroupId, req.MemberId, req.ProcessId = c.name, c.name, kwire.StringOf(c.name)
+	req.RebalanceTimeoutMs = ampleMs
+	none := []kafka.StreamsGroupHeartbeatRequestTaskIds{}
+	req.ActiveTasks, req.StandbyTasks, req.WarmupTasks = none, none, none
+
+	req.Topology = kafka.NewStreamsGroupHeartbeatRequestTopology()
+	subtopology := kwire.Add(&req.Topology.Subtopologies)
+	subtopology.SubtopologyId, subtopology.SourceTopics = "0", []string{c.newTopic().name}
+	return req
+}
+
+func leaveAsStaticStreamsMember(c *client) string {
+	req := c.newStreamsJoin()
+	req.InstanceId = kwire.StringOf(c.name)
+	call(c, req)
+
+	req.MemberEpoch, req.Topology = leaveTemporarily, nil
+	lacking := *req
+	lacking.InstanceId = kwire.NullString{}
+	return unsetThenSet(c, &lacking, req)
+}
+
+func rejoinWithoutTimeout(c *client) string {
+	req := c.newStreamsJoin()
+	call(c, req)
+
+	lacking := *req
+	lacking.RebalanceTimeoutMs = -1
+	return unsetThenSet(c, &lacking, req)
+}
+
+func rejoinWithoutEndpoint(c *client) string {
+	join := c.newStreamsJoin()
+	join.UserEndpoint = &kafka.StreamsGroupHeartbeatRequestEndpoint{Host: "streams.invalid", Port: 1}
+	epoch := call(c, join).MemberEpoch
+
+	join.UserEndpoint = nil
+	heartbeat := *join
+	heartbeat.MemberEpoch, heartbeat.Topology = epoch, nil
+
+	storedAfter := func(req *kafka.StreamsGroupHeartbeatRequest) bool {
+		call(c, req)
+		describe := &kafka.StreamsGroupDescribeRequest{GroupIds: []string{c.name}}
+		return call(c, describe).Groups[0].Members[0].UserEndpoint != nil
+	}
+	return fmt.Sprintf("stored after a heartbeat: %v, after rejoining: %v", storedAfter(&heartbeat), storedAfter(join))
+}

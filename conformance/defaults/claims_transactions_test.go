@@ -1,0 +1,104 @@
+package defaults
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+var transactionClaims = []claim{
+	{
+		name: "TransactionTimeoutHasTwoLimits",
+		quotes: []quote{
+			{"INVALID_TRANSACTION_TIMEOUT", "is not positive, or longer than transaction.max.timeout.ms"},
+			{"InitProducerIdRequest.TransactionTimeoutMs", "it must be from 1 to transaction.max.timeout.ms"},
+		},
+		run:  initAtTimeoutLimits,
+		want: "[INVALID_TRANSACTION_TIMEOUT NONE NONE INVALID_TRANSACTION_TIMEOUT]",
+	},
+	{
+		name: "DurationFilterListsIdleProducers",
+		quotes: []quote{
+			{"ListTransactionsRequest.DurationFilter", "also lists finished transactions, and IDs that have none"},
+			{"ListTransactionsRequest.DurationFilter", "set StateFilters to Ongoing"},
+		},
+		run:  listByDuration,
+		want: "any state: [Empty Ongoing CompleteCommit], filtered: [Ongoing]",
+	},
+	{
+		name: "SkippingMembershipTakesBothFields",
+		quotes: []quote{
+			{"TxnOffsetCommitRequest.GenerationIdOrMemberEpoch", "send -1 with an empty MemberId"},
+			{"TxnOffsetCommitRequest.MemberId", "leave it empty and see GenerationIdOrMemberEpoch"},
+		},
+		run:  commitWithoutMembership,
+		want: "only -1: ILLEGAL_GENERATION, only an empty ID: UNKNOWN_MEMBER_ID, both: NONE",
+	},
+}
+
+func initAtTimeoutLimits(c *client) string {
+	const limit = 900_000 // the default of transaction.max.timeout.ms
+	req := c.newInitTransactions()
+	var codes []kerror.Code
+	for _, timeout := range []int32{0, 1, limit, limit + 1} {
+		req.TransactionTimeoutMs = timeout
+		codes = append(codes, finalCode(c, req))
+	}
+	return fmt.Sprint(codes)
+}
+
+// listByDuration lists a transactional ID before, during and after its first transaction.
+func listByDuration(c *client) string {
+	var anyState, filtered []string
+	listIn := func(state string) {
+		c.until("the state is "+state, func() bool { return len(c.listedStates(-1, state)) > 0 })
+		time.Sleep(10 * time.Millisecond) // to exceed the filter
+		anyState = append(anyState, c.listedStates(1)...)
+		filtered = append(filtered, c.listedStates(1, "Ongoing")...)
+	}
+
+	call(c, c.newInitTransactions())
+	listIn("Empty")
+
+	end := c.beginTransaction(c.newTopic())
+	listIn("Ongoing")
+
+	end.Committed = true
+	call(c, end)
+	listIn("CompleteCommit")
+	return fmt.Sprintf("any state: %v, filtered: %v", anyState, filtered)
+}
+
+// listedStates returns the state of the client's transactional ID, if the filters select it.
+func (c *client) listedStates(durationMs int64, stateFilters ...string) (states []string) {
+	c.t.Helper()
+	req := kafka.NewListTransactionsRequest()
+	req.DurationFilter, req.StateFilters = durationMs, stateFilters
+	for _, listed := range call(c, req).TransactionStates {
+		if listed.TransactionalId == c.name {
+			states = append(states, listed.TransactionState)
+		}
+	}
+	return states
+}
+
+func commitWithoutMembership(c *client) string {
+	tp, member := c.newTopic(), c.joinAsOnlyMember()
+	call(c, member)
+	producer := c.beginTransaction(tp)
+
+	commit := func(generation int32, memberID string) kerror.Code {
+		req := kafka.NewTxnOffsetCommitRequest()
+		req.TransactionalId, req.ProducerId, req.ProducerEpoch = c.name, producer.ProducerId, producer.ProducerEpoch
+		req.GroupId, req.GenerationIdOrMemberEpoch, req.MemberId = c.name, generation, memberID
+		entry := kwire.Add(&req.Topics)
+		entry.Name, entry.TopicId = tp.name, tp.id
+		kwire.Add(&entry.Partitions).CommittedOffset = 1
+		return finalCode(c, req)
+	}
+	return fmt.Sprintf("only -1: %v, only an empty ID: %v, both: %v",
+		commit(-1, member.MemberId), commit(member.GenerationId, ""), commit(-1, ""))
+}
