@@ -77,6 +77,9 @@ type AlterConfigsRequestAlterableConfig struct {
 
 	// New value as text. To reset a setting, omit it instead of sending null.
 	//
+	// The default silently empties a setting such as cleanup.policy. Give each
+	// setting that you list a value.
+	//
 	// Can be null, default "".
 	Value kwire.NullString
 

@@ -33,9 +33,11 @@ import (
 //	MaxLifetimeMs       1+        int64
 type CreateDelegationTokenRequest struct {
 	// Kind of principal that should own the token, normally User (KIP-373);
-	// ignored if OwnerPrincipalName is null or empty. Always set it with the
-	// name: in Kafka 4.4, null fails, and an empty type creates a token that
-	// the named user cannot renew or expire.
+	// ignored if OwnerPrincipalName is null or empty. Otherwise, in Kafka 4.4,
+	// null fails, and an empty type creates a token that the named user cannot
+	// renew or expire.
+	//
+	// Set it whenever you name an owner.
 	//
 	// Versions 3+, can be null, default "".
 	OwnerPrincipalType kwire.NullString

@@ -127,6 +127,9 @@ type CreateTopicsRequestCreatableTopicConfig struct {
 
 	// New value as text; null is not allowed.
 	//
+	// The default silently empties a setting such as cleanup.policy. Give each
+	// setting that you list a value.
+	//
 	// Can be null, default "".
 	Value kwire.NullString
 

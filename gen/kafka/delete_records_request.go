@@ -47,6 +47,8 @@ type DeleteRecordsRequestTopic struct {
 	Name string
 
 	// Partitions whose records are deleted, each with the first offset to keep.
+	//
+	// The default silently selects no partition. List each one that you need.
 	Partitions []DeleteRecordsRequestPartition
 
 	UnknownTags kwire.Tags // tagged fields that the schema does not define

@@ -98,13 +98,13 @@ type FetchRequest struct {
 
 	// Maximum time in milliseconds that the broker waits for MinBytes of data.
 	//
-	// With the default, 0, a polling loop spins. Set MaxWaitMs and MinBytes.
+	// With the default, 0, a polling loop spins. Set it above 0.
 	MaxWaitMs int32
 
 	// The broker responds as soon as it has this number of bytes; with 0 it
 	// responds at once.
 	//
-	// With the default, 0, a polling loop spins. Set MaxWaitMs and MinBytes.
+	// With the default, 0, a polling loop spins. Set it above 0.
 	MinBytes int32
 
 	// Maximum size in bytes of all records in the response. The first batch is

@@ -194,9 +194,9 @@ type FetchResponsePartitionData struct {
 	// Record batches read, the last of which may be truncated; the first may
 	// begin before FetchOffset. Empty when there are none.
 	//
-	// Nil is sent as null, which Kafka's brokers never send and clients such as
-	// sarama cannot decode. A server must set it even if there are no records
-	// or the partition has an error: use []byte{}.
+	// Nil is sent as null, which clients such as sarama cannot decode. A server
+	// must set it even if there are no records or the partition has an error:
+	// use []byte{}.
 	//
 	// Can be null, default null.
 	Records []byte

@@ -58,6 +58,8 @@ type InitProducerIdRequest struct {
 	// that is still open; it has no effect without a transactional ID or with
 	// two-phase commit. Otherwise it must be from 1 to
 	// transaction.max.timeout.ms of the broker.
+	//
+	// For transactions, set a time such as 60000.
 	TransactionTimeoutMs int32
 
 	// Producer ID that the producer has already (KIP-360); -1 when it has none.

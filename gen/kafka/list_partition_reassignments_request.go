@@ -50,6 +50,8 @@ type ListPartitionReassignmentsRequestTopics struct {
 	// Numbers of the partitions to check; the response omits those without a
 	// reassignment. An empty list checks none, so the topic seems to have no
 	// reassignment.
+	//
+	// List each one that you need.
 	PartitionIndexes []int32
 
 	UnknownTags kwire.Tags // tagged fields that the schema does not define

@@ -122,6 +122,9 @@ type OffsetCommitRequestPartition struct {
 
 	// Offset at which the group continues, one after the last record it has
 	// processed.
+	//
+	// Committing -1 silently erases the group's position. If a search by time
+	// with ListOffsets returns -1, commit the latest offset instead.
 	CommittedOffset int64
 
 	// Leader epoch of the last record processed, with which a later reader

@@ -59,10 +59,14 @@ type ShareFetchRequest struct {
 
 	// Maximum time in milliseconds that the broker waits for MinBytes of data.
 	// With 0, a polling loop spins.
+	//
+	// Set it above 0.
 	MaxWaitMs int32
 
 	// The broker responds as soon as it has this number of bytes. With 0 it
 	// does not wait, so a polling loop spins.
+	//
+	// Set it above 0.
 	MinBytes int32
 
 	// Maximum size in bytes of the records in the whole response. The first

@@ -49,14 +49,17 @@ type SyncGroupRequest struct {
 	GroupInstanceId kwire.NullString
 
 	// Kind of group, for instance consumer or connect, from the JoinGroup
-	// response (KIP-559). It must be set: null fails with
-	// INCONSISTENT_GROUP_PROTOCOL.
+	// response (KIP-559). Null fails with INCONSISTENT_GROUP_PROTOCOL.
+	//
+	// Always set it.
 	//
 	// Versions 5+ (silently omitted in others), can be null, default null.
 	ProtocolType kwire.NullString
 
-	// Protocol that the group uses, from the JoinGroup response (KIP-559). It
-	// must be set: null fails with INCONSISTENT_GROUP_PROTOCOL.
+	// Protocol that the group uses, from the JoinGroup response (KIP-559). Null
+	// fails with INCONSISTENT_GROUP_PROTOCOL.
+	//
+	// Always set it.
 	//
 	// Versions 5+ (silently omitted in others), can be null, default null.
 	ProtocolName kwire.NullString

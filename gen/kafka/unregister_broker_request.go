@@ -19,6 +19,8 @@ type UnregisterBrokerRequest struct {
 	// Node ID of the broker whose registration is removed. The controller
 	// removes it even if the broker is running. The default, 0, is a valid node
 	// ID.
+	//
+	// Name a broker that has stopped for good.
 	BrokerId int32
 
 	UnknownTags kwire.Tags // tagged fields that the schema does not define
