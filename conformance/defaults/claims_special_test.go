@@ -1,4 +1,206 @@
 package defaults
 
+import (
+	"fmt"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kenum"
+	"github.com/kgen-go/kgen/kwire"
+)
+
 // specialClaims are about the meaning of null, -1, 0 and empty values in requests.
-var specialClaims = []claim{}
+var specialClaims = []claim{
+	{
+		name: "StaticConsumerReturnsWithNull",
+		quotes: []quote{
+			{of: "ConsumerGroupHeartbeatRequest.RackId", words: "returns with null keeps its old rack"},
+			{of: "ConsumerGroupHeartbeatRequest.ServerAssignor", words: "returns with null keeps its old preference"},
+		},
+		run:  returnWithoutPreferences,
+		want: `rack "old", assignor "range"`,
+	},
+	{
+		name: "StaticConsumerReturnsWithNullNames",
+		quotes: []quote{
+			{of: "ConsumerGroupHeartbeatRequest.SubscribedTopicNames", words: "returns with null keeps its old names"},
+			{of: "ConsumerGroupHeartbeatRequest.SubscribedTopicRegex", words: "an empty string removes it"},
+		},
+		run:  func(c *client) string { return returnWithSubscription(c, nil, kwire.StringOf("")) },
+		want: `names ["old"], expression ""`,
+	},
+	{
+		name: "StaticConsumerReturnsWithNullRegex",
+		quotes: []quote{
+			{of: "ConsumerGroupHeartbeatRequest.SubscribedTopicRegex", words: "returns with null keeps its old expression"},
+			{of: "ConsumerGroupHeartbeatRequest.SubscribedTopicNames", words: "an empty list removes them"},
+		},
+		run:  func(c *client) string { return returnWithSubscription(c, []string{}, kwire.NullString{}) },
+		want: `names [], expression "old.*"`,
+	},
+	{
+		name: "StaticStreamsMemberReturnsWithNull",
+		quotes: []quote{
+			{of: "StreamsGroupHeartbeatRequest.RackId", words: "returns with null keeps its old rack"},
+		},
+		run:  returnToStreamsWithoutRack,
+		want: `rack "old"`,
+	},
+	{
+		name: "NullPartitionsAfterRevocation",
+		quotes: []quote{
+			{of: "ConsumerGroupHeartbeatRequest.TopicPartitions", words: "Null does not confirm a revocation"},
+		},
+		run:  revokeUnusedPartitions,
+		want: confirmedByList,
+	},
+	{
+		name: "NullTasksAfterRevocation",
+		quotes: []quote{
+			{of: "StreamsGroupHeartbeatRequest.ActiveTasks", words: "Null does not confirm a revocation"},
+			{of: "StreamsGroupHeartbeatRequest.StandbyTasks", words: "Null does not confirm a revocation"},
+			{of: "StreamsGroupHeartbeatRequest.WarmupTasks", words: "Null does not confirm a revocation"},
+		},
+		run:  revokeUnusedTask,
+		want: confirmedByList,
+	},
+}
+
+// newStaticConsumer returns the first heartbeat of a static member that subscribes to nothing.
+func (c *client) newStaticConsumer() *kafka.ConsumerGroupHeartbeatRequest {
+	c.findCoordinator(kenum.CoordinatorTypeGroup)
+	req := kafka.NewConsumerGroupHeartbeatRequest()
+	req.GroupId, req.MemberId, req.InstanceId = c.name, "first", kwire.StringOf("instance")
+	req.RebalanceTimeoutMs = ampleMs
+	req.SubscribedTopicNames = []string{}
+	req.TopicPartitions = []kafka.ConsumerGroupHeartbeatRequestTopicPartitions{}
+	return req
+}
+
+func (c *client) consumerGroup() kafka.ConsumerGroupDescribeResponseDescribedGroup {
+	req := kafka.NewConsumerGroupDescribeRequest()
+	req.GroupIds = []string{c.name}
+	return call(c, req).Groups[0]
+}
+
+// restartConsumer joins with before, leaves, and returns with after under a new member ID.
+func (c *client) restartConsumer(before, after kafka.ConsumerGroupHeartbeatRequest) {
+	call(c, &before)
+
+	before.MemberEpoch = leaveTemporarily
+	call(c, &before)
+
+	after.MemberId = "restarted"
+	call(c, &after)
+}
+
+func returnWithoutPreferences(c *client) string {
+	before, after := c.newStaticConsumer(), c.newStaticConsumer()
+	before.RackId = kwire.StringOf("old")
+	before.ServerAssignor = kwire.StringOf("range") // the default is uniform
+
+	c.restartConsumer(*before, *after)
+
+	group := c.consumerGroup()
+	return fmt.Sprintf("rack %q, assignor %q", group.Members[0].RackId.Value, group.AssignorName)
+}
+
+func returnWithSubscription(c *client, names []string, regex kwire.NullString) string {
+	before, after := c.newStaticConsumer(), c.newStaticConsumer()
+	before.SubscribedTopicNames, before.SubscribedTopicRegex = []string{"old"}, kwire.StringOf("old.*")
+	after.SubscribedTopicNames, after.SubscribedTopicRegex = names, regex
+
+	c.restartConsumer(*before, *after)
+
+	member := c.consumerGroup().Members[0]
+	return fmt.Sprintf("names %q, expression %q", member.SubscribedTopicNames, member.SubscribedTopicRegex.Value)
+}
+
+func returnToStreamsWithoutRack(c *client) string {
+	join := c.newStreamsJoin()
+	join.InstanceId, join.RackId = kwire.StringOf("instance"), kwire.StringOf("old")
+	call(c, join)
+
+	leave := *join
+	leave.MemberEpoch, leave.Topology = leaveTemporarily, nil
+	call(c, &leave)
+
+	join.MemberId, join.RackId = "restarted", kwire.NullString{}
+	call(c, join)
+
+	describe := kafka.NewStreamsGroupDescribeRequest()
+	describe.GroupIds = []string{c.name}
+	return fmt.Sprintf("rack %q", call(c, describe).Groups[0].Members[0].RackId.Value)
+}
+
+// What confirms a revocation.
+const (
+	confirmedByNull = "null confirms it"
+	confirmedByList = "only the unchanged list confirms it"
+	neverConfirmed  = "nothing confirms it"
+)
+
+// confirmation compares the epochs of a member, which rise once it has confirmed a revocation.
+func confirmation(atRevocation, afterNull, afterList int32) string {
+	switch {
+	case afterNull > atRevocation:
+		return confirmedByNull
+	case afterList > atRevocation:
+		return confirmedByList
+	default:
+		return neverConfirmed
+	}
+}
+
+// revokeUnusedPartitions revokes partitions that the member has not taken yet, so its list never changes.
+func revokeUnusedPartitions(c *client) string {
+	req := c.newStaticConsumer()
+	req.SubscribedTopicNames = []string{c.newTopic().name}
+	awaitTopics := func(n int) {
+		c.until(fmt.Sprintf("the member is assigned %d topics", n), func() bool {
+			resp := call(c, req)
+			req.MemberEpoch, req.TopicPartitions = resp.MemberEpoch, nil
+			return resp.Assignment != nil && len(resp.Assignment.TopicPartitions) == n
+		})
+	}
+	awaitTopics(1)
+	req.SubscribedTopicNames = []string{}
+	awaitTopics(0)
+
+	// The coordinator revokes at once, but may compute the assignment of the next epoch later.
+	c.until("the next epoch has an assignment", func() bool {
+		call(c, req)
+		return c.consumerGroup().AssignmentEpoch > req.MemberEpoch
+	})
+
+	afterNull := call(c, req).MemberEpoch
+	req.TopicPartitions = []kafka.ConsumerGroupHeartbeatRequestTopicPartitions{}
+	afterList := call(c, req).MemberEpoch
+
+	return confirmation(req.MemberEpoch, afterNull, afterList)
+}
+
+// revokeUnusedTask revokes a task that the member has not started yet, so its lists never change.
+func revokeUnusedTask(c *client) string {
+	req := c.newStreamsJoin()
+	second := *req
+	second.MemberId, second.ProcessId = "second", kwire.StringOf("second")
+
+	awaitTasks := func(n int) {
+		c.until(fmt.Sprintf("the member is assigned %d tasks", n), func() bool {
+			resp := call(c, req)
+			req.MemberEpoch, req.Topology = resp.MemberEpoch, nil
+			req.ActiveTasks, req.StandbyTasks, req.WarmupTasks = nil, nil, nil
+			return len(resp.ActiveTasks) == 1 && len(resp.ActiveTasks[0].Partitions) == n
+		})
+	}
+	awaitTasks(2)
+	call(c, &second)
+	awaitTasks(1)
+
+	afterNull := call(c, req).MemberEpoch
+	none := []kafka.StreamsGroupHeartbeatRequestTaskIds{}
+	req.ActiveTasks, req.StandbyTasks, req.WarmupTasks = none, none, none
+	afterList := call(c, req).MemberEpoch
+
+	return confirmation(req.MemberEpoch, afterNull, afterList)
+}
