@@ -242,7 +242,8 @@ const (
 	// idempotent producer does not have the next sequence number: an earlier batch
 	// is missing, or this one is a duplicate that the broker no longer remembers.
 	// The producer cannot just continue: it needs a new epoch or must report lost
-	// records.
+	// records. The first batch of a new epoch also gets this code if its sequence
+	// does not restart at 0.
 	OutOfOrderSequenceNumber Code = 45
 
 	// DuplicateSequenceNumber is DUPLICATE_SEQUENCE_NUMBER. The broker has already
@@ -748,7 +749,7 @@ var meanings = [...]string{
 	"The request can be decoded, but its values are missing, invalid or contradictory. Correct the client. The broker's log may contain the reason.",
 	"The topic uses an old record format that does not support the request, such as a search by timestamp. This only happens with formats before v2.",
 	"A policy of the broker forbids the operation, for example for the creation of topics. The error message explains the reason. DeleteRecords returns this code for a topic whose cleanup.policy is only compact.",
-	"The batch of the idempotent producer does not have the next sequence number: an earlier batch is missing, or this one is a duplicate that the broker no longer remembers. The producer cannot just continue: it needs a new epoch or must report lost records.",
+	"The batch of the idempotent producer does not have the next sequence number: an earlier batch is missing, or this one is a duplicate that the broker no longer remembers. The producer cannot just continue: it needs a new epoch or must report lost records. The first batch of a new epoch also gets this code if its sequence does not restart at 0.",
 	"The broker has already stored a batch with this sequence number, but does not remember its offset. Treat the write as successful.",
 	"The producer epoch in the request is older than the current one. A transactional producer can abort the transaction and continue with a new epoch, unless another instance has replaced it.",
 	"The operation is not allowed in the current state of the transaction, for example a commit without a transaction, or after the transaction has timed out. Close the producer and correct the application.",

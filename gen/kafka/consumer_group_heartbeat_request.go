@@ -56,7 +56,8 @@ type ConsumerGroupHeartbeatRequest struct {
 
 	// Rack of the member (client.rack), for assignors that place partitions
 	// nearby; null when it has none or it is unchanged since the previous
-	// heartbeat.
+	// heartbeat. In Kafka 4.4, a static member that returns with null keeps its
+	// old rack.
 	//
 	// Can be null, default null.
 	RackId kwire.NullString
@@ -70,27 +71,31 @@ type ConsumerGroupHeartbeatRequest struct {
 
 	// Names of the topics that the member subscribes to; null when they are
 	// unchanged since the previous heartbeat. On joining, this or
-	// SubscribedTopicRegex must not be null.
+	// SubscribedTopicRegex must not be null. In Kafka 4.4, a static member that
+	// returns with null keeps its old names; an empty list removes them.
 	//
 	// Can be null, default null.
 	SubscribedTopicNames []string
 
 	// Regular expression, in RE2 syntax, for the topics that the member
 	// subscribes to; null when it is unchanged since the previous heartbeat. It
-	// must match the whole topic name.
+	// must match the whole topic name. In Kafka 4.4, a static member that
+	// returns with null keeps its old expression; an empty string removes it.
 	//
 	// Versions 1+, can be null, default null.
 	SubscribedTopicRegex kwire.NullString
 
 	// Name of the server-side assignor that the member prefers, such as uniform
-	// or range; null when it has no preference or it is unchanged.
+	// or range; null when it has no preference or it is unchanged. In Kafka
+	// 4.4, a static member that returns with null keeps its old preference.
 	//
 	// Can be null, default null.
 	ServerAssignor kwire.NullString
 
 	// Partitions that the member holds, grouped by topic; null when they are
 	// unchanged since the previous heartbeat. On joining, it must be an empty
-	// list, not null.
+	// list, not null. Null does not confirm a revocation, so send the list
+	// after one, even if it is unchanged.
 	//
 	// Can be null, default null.
 	TopicPartitions []ConsumerGroupHeartbeatRequestTopicPartitions

@@ -52,7 +52,8 @@ type EndTxnResponse struct {
 	ProducerId int64
 
 	// Epoch to use with that producer ID in the next transaction (KIP-890); -1
-	// with an error.
+	// with an error. With the new epoch, sequence numbers restart at 0 in every
+	// partition.
 	//
 	// Versions 5+ (silently omitted in others), default -1.
 	ProducerEpoch int16

@@ -67,7 +67,8 @@ type StreamsGroupHeartbeatRequest struct {
 	InstanceId kwire.NullString
 
 	// Rack of the client (client.rack); null when there is none or when the
-	// coordinator has it already.
+	// coordinator has it already. In Kafka 4.4, a static member that returns
+	// with null keeps its old rack.
 	//
 	// Can be null, default null.
 	RackId kwire.NullString
@@ -88,21 +89,24 @@ type StreamsGroupHeartbeatRequest struct {
 
 	// Tasks whose records the member currently processes, grouped by
 	// subtopology. Empty to join, null when none of the three lists of tasks
-	// has changed.
+	// has changed. Null does not confirm a revocation, so send all three after
+	// one, even if they are unchanged.
 	//
 	// Can be null, default null.
 	ActiveTasks []StreamsGroupHeartbeatRequestTaskIds
 
 	// Tasks for which the member keeps a copy of the state, grouped by
 	// subtopology. Empty to join, null when none of the three lists of tasks
-	// has changed.
+	// has changed. Null does not confirm a revocation, so send all three after
+	// one, even if they are unchanged.
 	//
 	// Can be null, default null.
 	StandbyTasks []StreamsGroupHeartbeatRequestTaskIds
 
 	// Tasks whose state the member restores to take them over, grouped by
 	// subtopology. Empty to join, null when none of the three lists of tasks
-	// has changed.
+	// has changed. Null does not confirm a revocation, so send all three after
+	// one, even if they are unchanged.
 	//
 	// Can be null, default null.
 	WarmupTasks []StreamsGroupHeartbeatRequestTaskIds
