@@ -13,14 +13,16 @@ import (
 // in memory, so a benchmark does not pay for marking the others.
 func eachCase(tb testing.TB) iter.Seq[workload.Case] {
 	return func(yield func(workload.Case) bool) {
-		for w := range workload.Each {
-			for _, version := range w.Versions {
-				c, err := w.In(version)
-				if err != nil {
-					tb.Fatal(err)
-				}
-				if !yield(c) {
-					return
+		for _, workloads := range []iter.Seq[workload.Workload]{workload.Each, workload.Uneven} {
+			for w := range workloads {
+				for _, version := range w.Versions {
+					c, err := w.In(version)
+					if err != nil {
+						tb.Fatal(err)
+					}
+					if !yield(c) {
+						return
+					}
 				}
 			}
 		}

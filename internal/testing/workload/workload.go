@@ -40,7 +40,7 @@ func Each(yield func(Workload) bool) {
 	}
 }
 
-// All builds all workloads. They take about 15 MB.
+// All builds all workloads of [Each]. They take about 15 MB.
 func All() []Workload { return slices.Collect(Each) }
 
 var builders = []func() Workload{
@@ -52,16 +52,16 @@ var builders = []func() Workload{
 	func() Workload { return small(of("offsetcommit-response", offsetCommitResponse(), 8, 7)) },
 	func() Workload { return small(of("heartbeat-request", heartbeatRequest(), 4, 3)) },
 	func() Workload { return small(of("heartbeat-response", heartbeatResponse(), 4, 3)) },
-	func() Workload { return of("metadata-100x10", metadata(100), 12, 11, 8) },
-	func() Workload { return of("metadata-1000x10", metadata(1000), 12, 11, 8) },
-	func() Workload { return of("metadata-unknowntags-100x10", withUnknownTags(metadata(100)), 12) },
+	func() Workload { return of("metadata-100x10", metadata(evenSizes(100)), 12, 11, 8) },
+	func() Workload { return of("metadata-1000x10", metadata(evenSizes(1000)), 12, 11, 8) },
+	func() Workload { return of("metadata-unknowntags-100x10", withUnknownTags(metadata(evenSizes(100))), 12) },
 	func() Workload { return of("fetch-10x10x1K", fetch(1<<10), 12, 11) },
 	func() Workload { return of("fetch-10x10x64K", fetch(64<<10), 12, 11) },
 	func() Workload { return of("fetch-knowntags-10x10", fetchRedirect(), 16) },
 	func() Workload { return of("produce-10x10x1K", produce(1<<10), 9, 8) },
 	func() Workload { return of("produce-10x10x64K", produce(64<<10), 9, 8) },
 	func() Workload { return of("listoffsets-100x10", listOffsets(), 7, 6, 5) },
-	func() Workload { return of("offsetcommit-100x10", offsetCommit(), 8, 7) },
+	func() Workload { return of("offsetcommit-100x10", offsetCommit(evenSizes(100)), 8, 7) },
 	func() Workload { return of("joingroup-100", joinGroup(), 9, 8, 7, 5) },
 	func() Workload { return of("apiversions-70", apiVersions(), 3, 2) },
 	func() Workload { return of("deleterecords-0", deleteRecords(0), 2, 1) },

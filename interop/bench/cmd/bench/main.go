@@ -4,13 +4,15 @@
 //
 //	go run ./bench/cmd/bench [flags]
 //
-// By default it measures every operation of every codec, which takes about 30
-// minutes. Two modes measure only the data path, and the main operations against
-// kmsg. They run as many passes as fit in their time, including the build:
+// By default it measures every operation of every codec. Two modes measure only
+// the data path, and the main operations against kmsg. They run as many passes
+// as fit in the time of -limit, including the build:
 //
-//	-quick    takes about two minutes
-//	-publish  takes about 20 minutes, but at least ten passes. It also measures kapi,
-//	          and rewrites the tables in docs/performance.md and bench/README.md
+//	-quick    takes short samples, for rough figures
+//	-publish  runs at least ten passes. It also measures kapi, and rewrites the
+//	          tables in docs/performance.md and bench/README.md
+//
+// bench/README.md says how long each mode takes.
 //
 // Every run saves its samples in bench/samples-TIME.out after each pass. benchstat
 // reads that file, and so does -from, which writes the results again without measuring:
@@ -87,7 +89,7 @@ func parseFlags(args []string) (options, error) {
 	flags.StringVar(&o.out, "out", "", "write the results to this `file` instead of bench/RESULTS.md")
 	flags.DurationVar(&o.limit, "limit", 0, "skip the passes that would end later than this after the start")
 	flags.BoolVar(&o.publish, "publish", false, "rewrite the tables in docs/performance.md and bench/README.md")
-	quick := flags.Bool("quick", false, "measure the main operations in about two minutes")
+	quick := flags.Bool("quick", false, "measure only the main operations, with short samples")
 	if err := flags.Parse(args); err != nil {
 		return o, err
 	}

@@ -17,6 +17,7 @@ func secondaryTables(res results) []*table {
 	return []*table{
 		pathTable(res, "consume with reuse", consumeReused),
 		pathTable(res, "check", check),
+		unevenTable(res),
 		allAPIsTable(res, bothKmsg...),
 		fieldsTable(res),
 		requestsTable(res),
@@ -45,7 +46,7 @@ func publish(performance, readme string, res results) error {
 	if err := rewrite(performance, join(headlines...)+conditions(res)); err != nil {
 		return err
 	}
-	return rewrite(readme, join(details...)+conditions(res))
+	return rewrite(readme, join(details...)+unevenConditions(res)+"\n"+conditions(res))
 }
 
 // rewrite keeps the prose of a page. Each paragraph of measured replaces the one that starts

@@ -68,16 +68,21 @@ func quantile(values []float64, q float64) float64 {
 	return sorted[below] + (at-float64(below))*(sorted[above]-sorted[below])
 }
 
-// fastest returns the times of the codec in base that k compares worst with.
-func (res results) fastest(k key, base ...string) (times series) {
+// fastestKey returns the benchmark of the codec in base that k compares worst with.
+func (res results) fastestKey(k key, base ...string) (fastest key) {
 	worst := 0.0
 	for _, codec := range base {
-		other := res.times(k.with(codec))
-		if r := median(combine(quotient, res.times(k), other)); r > worst {
-			worst, times = r, other
+		other := k.with(codec)
+		if r := median(combine(quotient, res.times(k), res.times(other))); r > worst {
+			worst, fastest = r, other
 		}
 	}
-	return times
+	return fastest
+}
+
+// fastest returns the times of [results.fastestKey].
+func (res results) fastest(k key, base ...string) series {
+	return res.times(res.fastestKey(k, base...))
 }
 
 // ratio returns the time of k relative to the fastest codec in base.
