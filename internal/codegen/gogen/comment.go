@@ -31,6 +31,8 @@ const (
 )
 
 var (
+	deprecationWord = regexp.MustCompile(`\b` + deprecationMarker)
+
 	// itemStart matches the first line of a list item. It has a bullet, a number as in "1." or
 	// "1)", or a value that it explains, as in "0 -", "0 =" or "0:".
 	itemStart = regexp.MustCompile(`^([-*+•]|\d+[.)]|-?\d+( [-=]|:)) `)
@@ -39,7 +41,10 @@ var (
 	goMarker = regexp.MustCompile(`^(?:[-*+•]|(\d+)[.)])$`)
 
 	// noteStart matches the first line of a note on versions.
-	noteStart = regexp.MustCompile(`^Versions? \d+(-\d+|\+)?:? `)
+	noteStart = regexp.MustCompile(`^Versions? \d+(-\d+|\+)?([:,]? |:$)`)
+
+	// openEnd matches a line whose sentence must go on, even if the next line starts like a note.
+	openEnd = regexp.MustCompile(`(,|(^| )(after|and|as|before|by|for|from|[Ii]n|like|of|or|since|than|the|to|until|with))$`)
 )
 
 // docText returns a doc comment with one paragraph. Its arguments are those of
@@ -65,6 +70,9 @@ type commentBlock struct {
 	words    []string // never empty; those of an item start with its marker in the schema
 	isItem   bool
 	isSpaced bool // the schema has an empty line above this item
+
+	// likeHeading is set for a sentence that gofmt takes for a heading, unless a list follows.
+	likeHeading bool
 }
 
 // paragraph adds text as one paragraph. It ignores empty text.
@@ -77,7 +85,7 @@ func (c *commentText) paragraph(text string) {
 // schemaText adds the lines of a schema's comment. Empty lines separate paragraphs.
 func (c *commentText) schemaText(lines []string) {
 	for text := range strings.SplitSeq(strings.Join(lines, "\n"), "\n\n") {
-		for _, block := range splitParagraph(text) {
+		for _, block := range splitParagraph(text, c.endsInList()) {
 			c.addSchemaBlock(block)
 		}
 	}
@@ -92,20 +100,20 @@ func (c *commentText) addSchemaBlock(block commentBlock) {
 		c.links = append(c.links, line)
 		return
 	}
-	if isLoneLine && isImplicitHeading(line) {
-		block.words[len(block.words)-1] += "."
-	}
+	block.likeHeading = isLoneLine && isImplicitHeading(line)
 	c.blocks = append(c.blocks, block)
 }
 
+func (c *commentText) endsInList() bool { return len(c.blocks) > 0 && c.blocks[len(c.blocks)-1].isItem }
+
 // withoutDeprecation returns the lines in a form that no linter takes for a deprecation.
 func withoutDeprecation(lines []string) []string {
-	return strings.Split(strings.ReplaceAll(strings.Join(lines, "\n"), deprecationMarker, "Deprecated -"), "\n")
+	return strings.Split(deprecationWord.ReplaceAllString(strings.Join(lines, "\n"), "Deprecated -"), "\n")
 }
 
 // splitParagraph splits a paragraph of a schema before each list item. If a note on a version
 // would otherwise join an item or an unfinished sentence, it also splits before each such note.
-func splitParagraph(text string) []commentBlock {
+func splitParagraph(text string, followsItem bool) []commentBlock {
 	var lines []string
 	for line := range strings.Lines(text) {
 		if words := safeWords(line); len(words) > 0 {
@@ -118,7 +126,7 @@ func splitParagraph(text string) []commentBlock {
 		return []commentBlock{{words: safeWords(text)}}
 	}
 
-	hasItems := hasList(lines)
+	hasItems := hasList(lines, followsItem)
 	splitsNotes := hasItems || hasRunOnNote(lines)
 
 	var blocks []commentBlock
@@ -126,7 +134,7 @@ func splitParagraph(text string) []commentBlock {
 		switch {
 		case hasItems && itemStart.MatchString(line):
 			blocks = append(blocks, commentBlock{isItem: true, isSpaced: i == 0})
-		case i == 0 || splitsNotes && noteStart.MatchString(line):
+		case i == 0 || splitsNotes && startsNote(lines, i):
 			blocks = append(blocks, commentBlock{})
 		}
 		last := &blocks[len(blocks)-1]
@@ -135,20 +143,34 @@ func splitParagraph(text string) []commentBlock {
 	return blocks
 }
 
-// hasList reports whether two lines start like items, or one does after a colon. Any other
-// single line may continue a sentence with a dash or a number.
-func hasList(lines []string) bool {
-	first := slices.IndexFunc(lines, itemStart.MatchString)
-	isIntroduced := first > 0 && strings.HasSuffix(lines[first-1], ":")
-	return isIntroduced || slices.ContainsFunc(lines[first+1:], itemStart.MatchString)
+// hasList reports whether the lines that start like items are a list. Two always are. A single one
+// may continue a sentence or explain one value. So it must follow a colon, or open the paragraph
+// with one of Go's markers or after another item.
+func hasList(lines []string, followsItem bool) bool {
+	switch first := slices.IndexFunc(lines, itemStart.MatchString); {
+	case first < 0:
+		return false
+	case slices.ContainsFunc(lines[first+1:], itemStart.MatchString):
+		return true
+	case first > 0:
+		return strings.HasSuffix(lines[first-1], ":")
+	default:
+		marker, _, _ := strings.Cut(lines[0], " ")
+		return followsItem || goMarker.MatchString(marker)
+	}
+}
+
+// startsNote reports whether line i, which is not the first, starts a note on a version.
+func startsNote(lines []string, i int) bool {
+	return noteStart.MatchString(lines[i]) && !openEnd.MatchString(lines[i-1])
 }
 
 // hasRunOnNote reports whether a note on a version follows a line without final punctuation.
 func hasRunOnNote(lines []string) bool {
 	for i := 1; i < len(lines); i++ {
 		before := strings.TrimRight(lines[i-1], `)"`)
-		isPunctuated := strings.TrimRight(before, ".,:;!?") != before
-		if !isPunctuated && noteStart.MatchString(lines[i]) {
+		isPunctuated := strings.TrimRight(before, ".:;!?") != before
+		if !isPunctuated && startsNote(lines, i) {
 			return true
 		}
 	}
@@ -205,7 +227,10 @@ func (c *commentText) lines() []string {
 
 	for rest := c.blocks; len(rest) > 0; {
 		items := leadingItems(rest)
+		introducesList := len(rest) > 1 && rest[1].isItem
 		switch {
+		case rest[0].likeHeading && !introducesList:
+			addSpaced(strings.Join(rest[0].words, " ") + ".")
 		case len(items) == 0:
 			addSpaced(c.paragraphLines(rest[0].words)...)
 		case items[0].isSpaced:
@@ -216,8 +241,7 @@ func (c *commentText) lines() []string {
 		rest = rest[max(1, len(items)):]
 	}
 
-	endsInList := len(c.blocks) > 0 && c.blocks[len(c.blocks)-1].isItem
-	if endsInList && len(c.table) > 0 {
+	if c.endsInList() && len(c.table) > 0 {
 		addSpaced("Fields:") // otherwise the table would continue the last item
 	}
 

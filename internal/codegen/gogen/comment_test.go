@@ -108,6 +108,31 @@ func TestCommentFormat(t *testing.T) {
 			want: "Version 2 is like version 1 and Version 0. It is flexible.",
 		},
 		{
+			name: "sentence that goes on like a note",
+			in:   "Version 2 is the same as\nVersion 1 but may fail\nVersion 3, unlike it, waits.",
+			want: "Version 2 is the same as Version 1 but may fail.\n\nVersion 3, unlike it, waits.",
+		},
+		{
+			name: "introduction without a colon",
+			in:   "It fails with\n- A\n- B\n\nOr else with\n\n- C",
+			want: "It fails with\n  - A\n  - B\n\nOr else with\n\n  - C",
+		},
+		{
+			name: "empty lines between items",
+			in:   "1. wait\n\n2. run\n\nCodes:\n0 = NEW\n\n1 = DONE",
+			want: " 1. wait\n 2. run\n\nCodes:\n  - 0 = NEW\n  - 1 = DONE",
+		},
+		{
+			name: "single value",
+			in:   "0 = no limit",
+			want: "0 = no limit",
+		},
+		{
+			name: "versions as labels",
+			in:   "Version 1:\n- A\nVersion 2:\n- B",
+			want: "Version 1:\n  - A\n\nVersion 2:\n  - B",
+		},
+		{
 			name: "note after an item",
 			in:   "Version 1 adds:\n- A.\nVersion 2 adds:\n- B.",
 			want: "Version 1 adds:\n  - A.\n\nVersion 2 adds:\n  - B.",

@@ -32,10 +32,17 @@ func (r *Report) notes() []string {
 	return all.effects()
 }
 
-// fieldNote matches a paragraph on a field that is about a version, such as "Version 4 adds",
-// "Versions 2 and 3 are" or "Starting in v8". Other numbers there are mostly values of the field.
-// It does not match kgen's "Versions 4, default 1".
-var fieldNote = regexp.MustCompile(`(?i)^(\w+ ){0,2}(v\d|version \d|versions (\d+, )*\d+,? (and|to|through) )`)
+// Most numbers in the comment of a field are its values, so a note there must call its number a
+// version. The pattern does not match kgen's "Versions 4, default 1".
+const versionPhrase = `(v\d|version\s\d|versions\s(\d+,\s)*\d+,?\s(and|to|through)\s)`
+
+var (
+	fieldNote = regexp.MustCompile(`(?i)\b` + versionPhrase)
+
+	// leadingFieldNote is for the first paragraph, which may be the description of the field. That
+	// paragraph, or an item in it, must start like "Version 4 adds" or "Starting in v8".
+	leadingFieldNote = regexp.MustCompile(`(?i)(^|  - )((\w+ )?(from|in|since|with) )?` + versionPhrase)
+)
 
 // noteCandidates returns the paragraphs that may describe the versions of m.
 func (r *Report) noteCandidates(m *model.Message) []string {
@@ -43,8 +50,8 @@ func (r *Report) noteCandidates(m *model.Message) []string {
 
 	// A history at the top of "fields", as in MetadataRequest, is the comment of a field.
 	for _, f := range m.Body.Fields {
-		for _, paragraph := range r.current.FieldComments(m, f) {
-			if fieldNote.MatchString(paragraph) {
+		for i, paragraph := range r.current.FieldComments(m, f) {
+			if leadingFieldNote.MatchString(paragraph) || i > 0 && fieldNote.MatchString(paragraph) {
 				all = append(all, paragraph)
 			}
 		}

@@ -1,9 +1,11 @@
 package upgrade
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/kgen-go/kgen/internal/codegen/gogen"
+	"github.com/kgen-go/kgen/internal/kafkadata/defaults"
 	"github.com/kgen-go/kgen/internal/model"
 )
 
@@ -45,5 +47,13 @@ func (p *Package) FieldComments(m *model.Message, f *model.Field) []string {
 	if !isGenerated {
 		doc = gogen.FieldText(f)
 	}
-	return strings.Split(doc, "\n\n")
+	return slices.DeleteFunc(strings.Split(doc, "\n\n"), isWarning)
+}
+
+// isWarning reports whether a paragraph is kgen's note on a harmful default.
+func isWarning(paragraph string) bool {
+	text := strings.Join(strings.Fields(paragraph), " ")
+	return slices.ContainsFunc(defaults.Table, func(row defaults.Row) bool {
+		return text == row.Note.Advice || text == strings.TrimSpace(row.Note.Effect+" "+row.Note.Advice)
+	})
 }
