@@ -12,7 +12,6 @@ import (
 
 	"github.com/kgen-go/kgen/conformance/internal/cluster"
 	"github.com/kgen-go/kgen/examples/client"
-	"github.com/kgen-go/kgen/internal/testing/strictclient"
 	"github.com/kgen-go/kgen/kapi"
 )
 
@@ -46,7 +45,12 @@ func theBroker(t *testing.T) broker {
 
 func (b broker) dial(t *testing.T) *client.Client {
 	t.Helper()
-	return strictclient.Dial(t, b.Addr)
+	c, err := client.Dial(t.Context(), b.Addr, "kgen")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { c.Close() })
+	return c
 }
 
 func (b broker) connect(t *testing.T) *kapi.Cluster {

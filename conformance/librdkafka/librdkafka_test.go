@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/conformance/internal/python"
+	"github.com/kgen-go/kgen/examples/client"
 	"github.com/kgen-go/kgen/examples/fakebroker"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kwire/records"
@@ -37,6 +38,18 @@ func TestFakeBroker(t *testing.T) {
 }
 
 func TestMockCluster(t *testing.T) { produceAndFetch(t, startMock(t)) }
+
+func TestExampleClientWithMockCluster(t *testing.T) {
+	c, err := client.Dial(t.Context(), startMock(t), "kgen")
+	check(t, err)
+	defer c.Close()
+
+	resp, err := c.Metadata(topic)
+	check(t, err)
+	if got := len(resp.Topics[0].Partitions); got != partitions {
+		t.Errorf("the topic has %d partitions, want %d", got, partitions)
+	}
+}
 
 func TestMockClusterThroughTap(t *testing.T) {
 	addr, stop := startTap(t, startMock(t))

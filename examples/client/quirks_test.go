@@ -27,7 +27,7 @@ func TestNegotiatesDespiteMalformedResponse(t *testing.T) {
 	for name, frames := range map[string][]string{
 		"count of one byte":       {shortCount, validOffer},
 		"nothing after the code":  {onlyCode, validOffer},
-		"byte after the response": {validRejection, extraByte},
+		"byte after the response": {shortCount, extraByte},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := replaying(t, frames...)
@@ -40,6 +40,12 @@ func TestNegotiatesDespiteMalformedResponse(t *testing.T) {
 				t.Errorf("Version(Fetch) = %d, %v, want 8", version, err)
 			}
 		})
+	}
+}
+
+func TestStaysStrictAfterValidRejection(t *testing.T) {
+	if _, err := replaying(t, validRejection, extraByte).APIVersions(); err == nil {
+		t.Error("APIVersions() accepts a byte after the response")
 	}
 }
 

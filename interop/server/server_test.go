@@ -20,7 +20,6 @@ import (
 	"github.com/kgen-go/kgen/examples/client"
 	"github.com/kgen-go/kgen/examples/server"
 	"github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/internal/testing/strictclient"
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
@@ -198,7 +197,11 @@ func TestKafkaGo(t *testing.T) {
 // server must receive every request that the client sends.
 func TestExampleClient(t *testing.T) {
 	s, addr := serve(t)
-	c := strictclient.Dial(t, addr)
+	c, err := client.Dial(t.Context(), addr, "kgen")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer c.Close()
 
 	exchange(t, c, []kafka.Key{
 		kafka.KeyApiVersions,
