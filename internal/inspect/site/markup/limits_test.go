@@ -42,9 +42,14 @@ func produceEmptyRecords(t *testing.T) []byte {
 	if err != nil {
 		t.Fatal(err)
 	}
+	return produce(t, bytes.Repeat(batch, 25))
+}
 
+// produce returns the frame of a Produce v3 request that gets no response.
+func produce(t *testing.T, batches []byte) []byte {
+	t.Helper()
 	start := hextest.Bytes(t, "0000 0003 00000007 0002 6d65 ffff 0000 00000000 00000001 0001 74 00000001 00000000")
-	return withLength(append(start, withLength(bytes.Repeat(batch, 25))...))
+	return withLength(append(start, withLength(batches)...))
 }
 
 // captureOf returns a capture in which a client sends the given bytes.
@@ -112,6 +117,25 @@ func TestPageOfLargeInputIsLimited(t *testing.T) {
 				if !strings.Contains(a.HTML, want) {
 					t.Errorf("the page lacks %q; problem %q", want, a.Problem)
 				}
+			}
+		})
+	}
+}
+
+func TestBytesDoNotCrowdOutTrees(t *testing.T) {
+	// The bytes of the first message nearly fill the page, and the trees of the others need more than the rest.
+	batch, err := records.Build(nil, records.Record{Value: make([]byte, 1000<<10)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	frames := slices.Concat(produce(t, batch), bytes.Repeat(produceEmptyRecords(t), 8))
+
+	for name, input := range map[string][]byte{"frames": frames, "capture": captureOf(t, frames)} {
+		t.Run(name, func(t *testing.T) {
+			a := markup.Explain(catalog(), &markup.Question{Data: input, Version: -1})
+
+			if got := strings.Count(a.HTML, `<section class="example">`); got != 9 {
+				t.Errorf("the page has %d messages, want 9; problem %q", got, a.Problem)
 			}
 		})
 	}
