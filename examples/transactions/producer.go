@@ -76,7 +76,8 @@ func (p *producer) produce(ctx context.Context, to partition, values ...string) 
 	return nil
 }
 
-// end commits or aborts the open transaction.
+// end commits or aborts the open transaction. Kafka rejects a commit with
+// INVALID_TXN_STATE if nothing was produced.
 func (p *producer) end(ctx context.Context, committed bool) error {
 	req := kafka.NewEndTxnRequest()
 	req.TransactionalId, req.Committed = p.transactionalID, committed
