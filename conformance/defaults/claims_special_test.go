@@ -46,6 +46,32 @@ var specialClaims = []claim{
 		want: `rack "old"`,
 	},
 	{
+		name: "StaticStreamsMemberReturnsWithNullTags",
+		quotes: []quote{
+			{of: "StreamsGroupHeartbeatRequest.ClientTags", words: "returns with null keeps its old tags"},
+		},
+		run:  func(c *client) string { return returnToStreamsWithTags(c, nil) },
+		want: `tags ["zone=old"]`,
+	},
+	{
+		name: "StaticStreamsMemberReturnsWithEmptyTags",
+		quotes: []quote{
+			{of: "StreamsGroupHeartbeatRequest.ClientTags", words: "an empty list removes them"},
+		},
+		run: func(c *client) string {
+			return returnToStreamsWithTags(c, []kafka.StreamsGroupHeartbeatRequestKeyValue{})
+		},
+		want: `tags []`,
+	},
+	{
+		name: "RemovedStreamsMemberRejoinsWithNullProcess",
+		quotes: []quote{
+			{of: "StreamsGroupHeartbeatRequest.ProcessId", words: "removed member that joins with null an empty ID"},
+		},
+		run:  rejoinStreamsWithoutProcess,
+		want: `process ""`,
+	},
+	{
 		name: "NullPartitionsAfterRevocation",
 		quotes: []quote{
 			{of: "ConsumerGroupHeartbeatRequest.TopicPartitions", words: "Null does not confirm a revocation"},
@@ -115,21 +141,57 @@ func returnWithSubscription(c *client, names []string, regex kwire.NullString) s
 	return fmt.Sprintf("names %q, expression %q", member.SubscribedTopicNames, member.SubscribedTopicRegex.Value)
 }
 
-func returnToStreamsWithoutRack(c *client) string {
-	join := c.newStreamsJoin()
-	join.InstanceId, join.RackId = kwire.StringOf("instance"), kwire.StringOf("old")
-	call(c, join)
+// rejoinStreams joins with before, leaves with leaveEpoch, joins with after, and describes the member.
+func (c *client) rejoinStreams(before, after kafka.StreamsGroupHeartbeatRequest, leaveEpoch int32) kafka.StreamsGroupDescribeResponseMember {
+	call(c, &before)
 
-	leave := *join
-	leave.MemberEpoch, leave.Topology = leaveTemporarily, nil
-	call(c, &leave)
+	before.MemberEpoch, before.Topology = leaveEpoch, nil
+	call(c, &before)
 
-	join.MemberId, join.RackId = "restarted", kwire.NullString{}
-	call(c, join)
+	call(c, &after)
 
 	describe := kafka.NewStreamsGroupDescribeRequest()
 	describe.GroupIds = []string{c.name}
-	return fmt.Sprintf("rack %q", call(c, describe).Groups[0].Members[0].RackId.Value)
+	return call(c, describe).Groups[0].Members[0]
+}
+
+func returnToStreamsWithoutRack(c *client) string {
+	before := *c.newStreamsJoin()
+	before.InstanceId, before.RackId = kwire.StringOf("instance"), kwire.StringOf("old")
+	after := before
+	after.MemberId, after.RackId = "restarted", kwire.NullString{}
+
+	member := c.rejoinStreams(before, after, leaveTemporarily)
+
+	return fmt.Sprintf("rack %q", member.RackId.Value)
+}
+
+func returnToStreamsWithTags(c *client, tags []kafka.StreamsGroupHeartbeatRequestKeyValue) string {
+	before := *c.newStreamsJoin()
+	before.InstanceId = kwire.StringOf("instance")
+	before.ClientTags = []kafka.StreamsGroupHeartbeatRequestKeyValue{{Key: "zone", Value: "old"}}
+	after := before
+	after.MemberId, after.ClientTags = "restarted", tags
+
+	member := c.rejoinStreams(before, after, leaveTemporarily)
+
+	var stored []string
+	for _, tag := range member.ClientTags {
+		stored = append(stored, tag.Key+"="+tag.Value)
+	}
+	return fmt.Sprintf("tags %q", stored)
+}
+
+func rejoinStreamsWithoutProcess(c *client) string {
+	const leaveForGood = -1
+	before := *c.newStreamsJoin()
+	before.ProcessId = kwire.StringOf("old")
+	after := before
+	after.ProcessId = kwire.NullString{}
+
+	member := c.rejoinStreams(before, after, leaveForGood)
+
+	return fmt.Sprintf("process %q", member.ProcessId)
 }
 
 // What confirms a revocation.
