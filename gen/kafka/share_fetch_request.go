@@ -60,13 +60,13 @@ type ShareFetchRequest struct {
 	// Maximum time in milliseconds that the broker waits for MinBytes of data.
 	// With 0, a polling loop spins.
 	//
-	// Set it above 0.
+	// Set it above 0, unless the request renews records.
 	MaxWaitMs int32
 
 	// The broker responds as soon as it has this number of bytes. With 0 it
 	// does not wait, so a polling loop spins.
 	//
-	// Set it above 0.
+	// Set it above 0, unless the request renews records.
 	MinBytes int32
 
 	// Maximum size in bytes of the records in the whole response. The first
@@ -79,7 +79,8 @@ type ShareFetchRequest struct {
 	// Maximum number of records that the consumer wants. It may be exceeded to
 	// keep record batches whole, unless ShareAcquireMode is 1.
 	//
-	// The default, 0, silently fetches nothing. Set a limit such as 500.
+	// The default, 0, silently fetches nothing. Set a limit such as 500, unless
+	// the request renews records.
 	MaxRecords int32
 
 	// Preferred number of records in one entry of AcquiredRecords of the

@@ -112,7 +112,8 @@ type StreamsGroupHeartbeatRequest struct {
 	WarmupTasks []StreamsGroupHeartbeatRequestTaskIds
 
 	// ID of the process that the member belongs to; its threads are separate
-	// members. Null when unchanged.
+	// members. Null when unchanged. Send it whenever MemberEpoch is 0: Kafka
+	// 4.4 gives a new or removed member that joins with null an empty ID.
 	//
 	// Can be null, default null.
 	ProcessId kwire.NullString
@@ -125,7 +126,9 @@ type StreamsGroupHeartbeatRequest struct {
 	UserEndpoint *StreamsGroupHeartbeatRequestEndpoint
 
 	// Tags of the member (client.tag.*), used to spread standby tasks over
-	// racks or zones; null when unchanged.
+	// racks or zones; null when unchanged. Send them whenever MemberEpoch is 0.
+	// In Kafka 4.4, a static member that returns with null keeps its old tags;
+	// an empty list removes them.
 	//
 	// Can be null, default null.
 	ClientTags []StreamsGroupHeartbeatRequestKeyValue

@@ -33,7 +33,8 @@ type UpdateRaftVoterRequest struct {
 	ClusterId kwire.NullString
 
 	// Epoch of the leader that the voter knows, compared with the receiver's;
-	// -1 when it knows none.
+	// -1 when it knows none. In Kafka 4.4, the receiver rejects every epoch but
+	// its own, so -1 always fails.
 	CurrentLeaderEpoch int32
 
 	// Node ID of the voter that sends its new data.
