@@ -54,7 +54,9 @@ var builders = []func() Workload{
 	func() Workload { return small(of("heartbeat-response", heartbeatResponse(), 4, 3)) },
 	func() Workload { return of("metadata-100x10", metadata(evenSizes(100)), 12, 11, 8) },
 	func() Workload { return of("metadata-1000x10", metadata(evenSizes(1000)), 12, 11, 8) },
-	func() Workload { return of("metadata-unknowntags-100x10", withUnknownTags(metadata(evenSizes(100))), 12) },
+	func() Workload {
+		return of("metadata-unknowntags-100x10", withUnknownTags(metadata(evenSizes(100))), 12)
+	},
 	func() Workload { return of("fetch-10x10x1K", fetch(1<<10), 12, 11) },
 	func() Workload { return of("fetch-10x10x64K", fetch(64<<10), 12, 11) },
 	func() Workload { return of("fetch-knowntags-10x10", fetchRedirect(), 16) },
