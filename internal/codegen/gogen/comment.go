@@ -41,10 +41,11 @@ var (
 	goMarker = regexp.MustCompile(`^(?:[-*+•]|(\d+)[.)])$`)
 
 	// noteStart matches the first line of a note on versions.
-	noteStart = regexp.MustCompile(`^Versions? \d+(-\d+|\+)?([:,]? |:$)`)
+	noteStart = regexp.MustCompile(`^Versions? \d+(-\d+|\+)?(:? |:$)`)
 
 	// openEnd matches a line whose sentence must go on, even if the next line starts like a note.
-	openEnd = regexp.MustCompile(`(,|(^| )(after|and|as|before|by|for|from|[Ii]n|like|of|or|since|than|the|to|until|with))$`)
+	openEnd = regexp.MustCompile(
+		`(,|(^| )(after|and|as|at|before|between|but|by|for|from|[Ii]n|like|of|or|since|than|the|to|under|unlike|until|with))$`)
 )
 
 // docText returns a doc comment with one paragraph. Its arguments are those of

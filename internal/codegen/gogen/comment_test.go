@@ -109,8 +109,8 @@ func TestCommentFormat(t *testing.T) {
 		},
 		{
 			name: "sentence that goes on like a note",
-			in:   "Version 2 is the same as\nVersion 1 but may fail\nVersion 3, unlike it, waits.",
-			want: "Version 2 is the same as Version 1 but may fail.\n\nVersion 3, unlike it, waits.",
+			in:   "Version 2 is the same as\nVersion 1 but may fail\nVersion 3 resembles\nVersion 1, but waits.",
+			want: "Version 2 is the same as Version 1 but may fail.\n\nVersion 3 resembles Version 1, but waits.",
 		},
 		{
 			name: "introduction without a colon",
