@@ -159,11 +159,21 @@ func coordinatorRecord(t *testing.T, rec *records.Record, text string, decode de
 	case *groupcoordinator.GroupMetadataValue:
 		dump.Data = members(t, value, dump.Data)
 	case *transactioncoordinator.TransactionLogValue:
-		// The tool prints the name of the status. It is always Empty, because the
-		// tests begin no transaction.
-		dump.Data = bytes.Replace(dump.Data, []byte(`"transactionStatus":"Empty"`), []byte(`"transactionStatus":0`), 1)
+		dump.Data = withStatusNumber(dump.Data)
 	}
 	same(t, rec, value, dump.Data)
+}
+
+// withStatusNumber replaces the name that the dump tool prints for the status of a
+// transaction with its ID in Kafka's TransactionState.
+func withStatusNumber(dump []byte) []byte {
+	const key = `"transactionStatus":`
+	for id, name := range []string{
+		"Empty", "Ongoing", "PrepareCommit", "PrepareAbort", "CompleteCommit", "CompleteAbort", "Dead", "PrepareEpochFence",
+	} {
+		dump = bytes.Replace(dump, fmt.Appendf(nil, key+"%q", name), fmt.Appendf(nil, key+"%d", id), 1)
+	}
+	return dump
 }
 
 // members compares the subscriptions and assignments of a group's members. The
