@@ -23,6 +23,10 @@ func (r *Report) notes() []string {
 
 		was, is := r.highestStable(oldSet, old), r.highestStable(newSet, m)
 		gained := m.Valid.Intersect(model.Versions{Low: was + 1, High: is})
+		if gained.Empty() {
+			continue
+		}
+
 		for _, paragraph := range r.noteCandidates(m) {
 			if words := strings.Fields(paragraph); namesVersion(words, gained) {
 				all.add(strings.Join(words, " "), m.Name)
