@@ -37,7 +37,7 @@ func TestCompletionScripts(t *testing.T) {
 		args  []string
 		stdin string
 	}{
-		"bash": {[]string{"--norc", "-i"}, "source <(kgen completion bash)\n" + function + "\n" + keys},
+		"bash": {[]string{"--norc", "-i"}, `eval "$(kgen completion bash)"` + "\n" + function + "\n" + keys},
 		"zsh": {[]string{"-f", "-c", `
 			zmodload zsh/zpty
 			zpty shell zsh -f -i

@@ -15,7 +15,7 @@ var completionCommand = base.Command{
 and the names of APIs and messages. To load it in every new shell, add one of these
 lines to its configuration:
 
-	source <(kgen completion bash)      ~/.bashrc
+	eval "$(kgen completion bash)"      ~/.bashrc
 	source <(kgen completion zsh)       ~/.zshrc, after compinit
 	kgen completion fish | source       ~/.config/fish/config.fish
 `,
@@ -32,8 +32,9 @@ type completionOptions struct {
 // candidate per line. If there are none, the shell completes file names.
 var completionScripts = map[string]string{
 	"bash": `_kgen() {
+	local words=("${COMP_WORDS[@]:1:COMP_CWORD}") # bash 3.2 would join them after IFS has changed
 	local IFS=$'\n'
-	COMPREPLY=($("${COMP_WORDS[0]}" __complete bash "${COMP_WORDS[@]:1:COMP_CWORD}" 2>/dev/null))
+	COMPREPLY=($("${COMP_WORDS[0]}" __complete bash "${words[@]}" 2>/dev/null))
 }
 complete -o default -F _kgen kgen
 `,
