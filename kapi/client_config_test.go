@@ -12,7 +12,6 @@ import (
 	"io"
 	"math/big"
 	"net"
-	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -112,8 +111,8 @@ func TestTLS(t *testing.T) {
 	}
 
 	var unknown x509.UnknownAuthorityError
-	_, err = (kapi.Config{TLS: &tls.Config{}}).Open(t.Context(), addr)
-	if err == nil || runtime.GOOS != "windows" && !errors.As(err, &unknown) {
+	_, err = (kapi.Config{TLS: &tls.Config{RootCAs: x509.NewCertPool()}}).Open(t.Context(), addr)
+	if !errors.As(err, &unknown) {
 		t.Errorf("unknown certificate: got error %v", err)
 	}
 
