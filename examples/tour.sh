@@ -1,7 +1,7 @@
-#!/usr/bin/env bash
+#!/bin/sh
 # Demonstrates kgen on one message: generates its Go code, encodes a value, and
 # explains the bytes. make runs this script after building bin/kgen.
-set -euo pipefail
+set -eu
 cd "$(dirname "$0")/.."
 out=$(mktemp -d)
 trap 'rm -r "$out"' EXIT
@@ -22,11 +22,11 @@ A message in bytes, and what each byte means:
 '
 echo "\$ echo '$value' |"
 echo '    bin/kgen encode -message HeartbeatRequest -version 4'
-bytes=$(bin/kgen encode -message HeartbeatRequest -version 4 <<<"$value")
+bytes=$(echo "$value" | bin/kgen encode -message HeartbeatRequest -version 4)
 echo "$bytes"
 echo
 echo "\$ echo $bytes | bin/kgen decode -message HeartbeatRequest -version 4"
-bin/kgen decode -message HeartbeatRequest -version 4 <<<"$bytes"
+echo "$bytes" | bin/kgen decode -message HeartbeatRequest -version 4
 echo '
 Next: make test                              run the tests
       bin/kgen init DIR -only Fetch,Metadata generate a package in your own module'
