@@ -87,6 +87,9 @@ var printers = map[string]func(b []byte) string{
 		return fmt.Sprintf("unsigned char s_bin[] = {\n  %s\n};\nunsigned int s_bin_len = %d;\n",
 			joined(b, ", ", printf("0x%02x")), len(b))
 	},
+	"od -tx1 on macOS": func(b []byte) string {
+		return strings.ReplaceAll(rows(b, "%07o  ", "", "%07o\n"), " ", "  ")
+	},
 	"od -tx1z": func(b []byte) string { return borderedRows(b) },
 	"bars":     func(b []byte) string { return rows(b, "%04x | ", " | ", "") },
 	"UTF-16":   func(b []byte) string { return inUTF16(hex.Dump(b)) },
