@@ -197,7 +197,7 @@ func TestTools(t *testing.T) {
 				cmd.Stdin = bytes.NewReader(data[:n])
 				text, err := cmd.Output()
 				if err != nil {
-					t.Skipf("needs %s: %v", args[0], err)
+					t.Skipf("needs %s: %v", command, err)
 				}
 
 				got, err := input.Read(text, input.Auto)
