@@ -11,6 +11,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/kgen-go/kgen/internal/testing/gitrepo"
 )
 
 // A wrapper is one way for a directive to start kgen. In its text, ARGS stands for kgen's
@@ -206,7 +208,8 @@ func (repo *randomRepo) pick(what string, choices ...string) string {
 func (repo *randomRepo) run(program string, args ...string) (code int, output string) {
 	cmd := exec.Command(program, args...)
 	cmd.Dir = repo.wd
-	cmd.Env = append(cmd.Environ(), "ROOT="+repo.wd, "TMPDIR="+repo.path("../tmp"), "GOFLAGS=-trimpath")
+	cmd.Env = append(gitrepo.Isolated(repo.t, cmd.Environ()),
+		"ROOT="+repo.wd, "TMPDIR="+repo.path("../tmp"), "GOFLAGS=-trimpath")
 
 	out, err := cmd.CombinedOutput()
 	if cmd.ProcessState == nil {

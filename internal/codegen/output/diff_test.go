@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/kgen-go/kgen/internal/testing/gitrepo"
 )
 
 func TestDiff(t *testing.T) {
@@ -93,12 +95,7 @@ func TestDiffApplies(t *testing.T) {
 	cmd.Dir = patched
 	// Ignore the user's settings, and repositories that contain the temporary
 	// directory.
-	cmd.Env = append(
-		os.Environ(),
-		"GIT_CONFIG_GLOBAL="+os.DevNull,
-		"GIT_CONFIG_NOSYSTEM=1",
-		"GIT_CEILING_DIRECTORIES="+filepath.Dir(patched),
-	)
+	cmd.Env = append(gitrepo.Isolated(t, os.Environ()), "GIT_CEILING_DIRECTORIES="+filepath.Dir(patched))
 	cmd.Stdin = strings.NewReader(string(compare(t, patched, files...).Diff("")))
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("git apply: %v\n%s", err, out)

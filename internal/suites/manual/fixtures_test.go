@@ -36,7 +36,7 @@ func newFixtures(t *testing.T) *fixtures {
 	f := &fixtures{root: dir, broker: filepath.Join(t.TempDir(), "broker.exe")}
 	f.buildKgen = sync.OnceValue(func() error { return f.build("bin/kgen", "./cmd/kgen") })
 	f.buildBroker = sync.OnceValue(func() error { return f.build(f.broker, "./examples/fakebroker/cmd") })
-	f.env, f.installKgen = withPath(os.Environ(), filepath.Join(dir, "bin")), f.buildKgen
+	f.env, f.installKgen = withPath(gitrepo.Isolated(t, os.Environ()), filepath.Join(dir, "bin")), f.buildKgen
 	if isPublished(t, root) {
 		f.publishWorkingTree(t)
 	}

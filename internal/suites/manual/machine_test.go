@@ -24,6 +24,10 @@ type machine struct {
 // newMachine returns a machine on which git.example.com serves the repositories in host.
 func newMachine(t *testing.T, host string) *machine {
 	t.Helper()
+	if _, err := exec.LookPath("bash"); err != nil {
+		t.Skip("needs bash")
+	}
+
 	out, err := exec.Command("go", "env", "GOMODCACHE", "GOPROXY", "GOCACHE").Output()
 	if err != nil {
 		t.Fatal(err)
@@ -33,7 +37,7 @@ func newMachine(t *testing.T, host string) *machine {
 
 	home := t.TempDir()
 	proxies := gitrepo.FileURL(downloads) + "," + proxy // most of kgen's dependencies are there already
-	return &machine{t: t, home: home, proxies: proxies, env: append(os.Environ(),
+	return &machine{t: t, home: home, proxies: proxies, env: append(gitrepo.Isolated(t, os.Environ()),
 		"GOENV="+filepath.Join(home, "goenv"), "GOMODCACHE="+filepath.Join(home, "modules"), "GOCACHE="+buildCache,
 		"GOPROXY="+proxies, "GOBIN="+filepath.Join(home, "bin"),
 		"GOPRIVATE=", "GONOPROXY=", "GOSUMDB=off", "GOWORK=", "GOFLAGS=-trimpath -modcacherw", "GOTOOLCHAIN=local",
