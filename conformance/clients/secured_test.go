@@ -388,7 +388,7 @@ sasl.jaas.config=org.apache.kafka.common.security.%s required username="alice" p
 		},
 		"TLS to a plain port":     {kapi.Config{TLS: config.TLS}, broker.Internal, "may not use TLS"},
 		"login without need":      {kapi.Config{SASL: config.SASL}, broker.Internal, "does not use SASL"},
-		"certificate not trusted": {kapi.Config{TLS: &tls.Config{}}, broker.Addr, "x509"},
+		"certificate not trusted": {kapi.Config{TLS: &tls.Config{RootCAs: x509.NewCertPool()}}, broker.Addr, "x509"},
 	} {
 		ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
 		defer cancel()

@@ -44,17 +44,17 @@ func TestReaders(t *testing.T) {
 	}
 
 	for _, test := range []struct{ program, command, missing string }{
-		{"python3", "python3 read.py TABLE", ""},
-		{"rustc", "rustc --edition 2021 -o PROGRAM read.rs && PROGRAM TABLE", ""},
-		{"node", "node read.ts TABLE", "ERR_UNKNOWN_FILE_EXTENSION"}, // before 22.18
+		{"python3", `python3 read.py "$TABLE"`, ""},
+		{"rustc", `rustc --edition 2021 -o "$PROGRAM" read.rs && "$PROGRAM" "$TABLE"`, ""},
+		{"node", `node read.ts "$TABLE"`, "ERR_UNKNOWN_FILE_EXTENSION"}, // before 22.18
 	} {
 		t.Run(test.program, func(t *testing.T) {
 			if _, err := exec.LookPath(test.program); err != nil {
 				t.Skipf("needs %s", test.program)
 			}
 
-			script := strings.NewReplacer("TABLE", found[0], "PROGRAM", filepath.Join(dir, "read")).Replace(test.command)
-			cmd := exec.Command("sh", "-c", script)
+			cmd := exec.Command("sh", "-c", test.command)
+			cmd.Env = append(cmd.Environ(), "TABLE="+found[0], "PROGRAM="+filepath.Join(dir, "read"))
 			var stderr strings.Builder
 			cmd.Stderr = &stderr
 			out, err := cmd.Output()

@@ -15,7 +15,7 @@ go 1.24.0
 
 require github.com/kgen-go/kgen v0.0.0
 
-replace github.com/kgen-go/kgen => $root
+replace github.com/kgen-go/kgen => "$root"
 EOF
 ten=$(grep -o 'ApiVersions,Metadata,[^`]*,OffsetFetch' "$root/docs/generating.md")
 
