@@ -12,9 +12,10 @@ kgen reads the schemas of the Kafka protocol, here schemas/kafka/HeartbeatReques
 and writes Go:
 '
 # The fields without their comments, and the two methods that every message has.
+# Each pipeline ends in grep, which fails if it prints nothing.
 awk '/^type HeartbeatRequest struct/, /^}/' "$out/heartbeat_request.go" |
-	grep -vE '^[[:space:]]*(//|$)' | sed 's| *//.*||'
-grep -hE '^func \(m \*HeartbeatRequest\) (Encode|Decode)\(' "$out/heartbeat_request.go" | sed 's/ {.*//'
+	sed 's| *//.*||' | grep '[^[:space:]]'
+sed 's/ {.*//' "$out/heartbeat_request.go" | grep -E '^func \(m \*HeartbeatRequest\) (Encode|Decode)\('
 
 value='{"groupId": "orders", "generationId": 7, "memberId": "me", "groupInstanceId": null}'
 echo '
@@ -28,5 +29,7 @@ echo
 echo "\$ echo $bytes | bin/kgen decode -message HeartbeatRequest -version 4"
 echo "$bytes" | bin/kgen decode -message HeartbeatRequest -version 4
 echo '
-Next: make test                              run the tests
-      bin/kgen init DIR -only Fetch,Metadata generate a package in your own module'
+Next, run the tests, and generate a package in a directory of your own module:
+
+	make test
+	bin/kgen init DIR -only Fetch,Metadata'

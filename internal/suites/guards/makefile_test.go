@@ -5,14 +5,22 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
+	"strings"
 	"testing"
 )
 
+func needOnUnix(t *testing.T, programs ...string) {
+	t.Helper()
+	for _, program := range programs {
+		if _, err := exec.LookPath(program); err != nil || runtime.GOOS == "windows" {
+			t.Skipf("needs %s on Unix", program)
+		}
+	}
+}
+
 // macOS has GNU make 3.81, which ignores .SHELLFLAGS and passes only -c to the shell.
 func TestMakeTargetsFailWithTheirCommands(t *testing.T) {
-	if _, err := exec.LookPath("make"); err != nil || runtime.GOOS == "windows" {
-		t.Skip("needs make on Unix")
-	}
+	needOnUnix(t, "make", "bash")
 
 	makefile, err := os.ReadFile("../../../Makefile")
 	if err != nil {
@@ -52,4 +60,73 @@ func TestMakeTargetsFailWithTheirCommands(t *testing.T) {
 			}
 		})
 	}
+}
+
+// Dash has neither pipefail nor brace expansion.
+func TestMakeTestNeedsOnlyPOSIXShell(t *testing.T) {
+	if testing.Short() {
+		t.Skip("builds testreport")
+	}
+	needOnUnix(t, "make", "dash")
+	bin := toolsWithoutBash(t)
+
+	const (
+		start = `{"Action": "start", "Package": "m"}`
+		pass  = `{"Action": "pass", "Package": "m", "Test": "TestA"} {"Action": "pass", "Package": "m"}`
+		fail  = `{"Action": "fail", "Package": "m", "Test": "TestA"} {"Action": "fail", "Package": "m"}`
+	)
+	for _, c := range []struct {
+		name, events, exitCode string // of go test
+		want                   string
+	}{
+		{"passing test", start + pass, "0", "1 passed, 0 failed"},
+		{"failing test", start + fail, "1", "FAILED m TestA\n0 passed, 1 failed"},
+		{"death without output", "", "137", "FAILED go test\n0 passed, 1 failed"},
+		{"death between packages", start + pass, "137", "FAILED go test\n1 passed, 1 failed"},
+	} {
+		for _, target := range []string{"test", "roundtrip"} {
+			t.Run(c.name+"/"+target, func(t *testing.T) {
+				cmd := exec.Command("make", "-C", "../../..", target)
+				cmd.Env = []string{"PATH=" + bin, "EVENTS=" + c.events, "EXIT_CODE=" + c.exitCode}
+
+				out, err := cmd.CombinedOutput()
+
+				failed, wantFailure := err != nil, c.exitCode != "0"
+				if failed != wantFailure || !strings.Contains(string(out), c.want) {
+					t.Errorf("error %v, output:\n%s\nwant failure = %t, and %q", err, out, wantFailure, c.want)
+				}
+			})
+		}
+	}
+}
+
+// toolsWithoutBash returns a directory for PATH in which sh is dash. Its go command is a stand-in:
+// go test prints $EVENTS and exits with $EXIT_CODE, and go run starts the real testreport.
+func toolsWithoutBash(t *testing.T) string {
+	t.Helper()
+	const goCommand = `#!/bin/sh
+case "$*" in
+*{*,*}*) exit 2 ;;
+test*) echo "$EVENTS"; exit "$EXIT_CODE" ;;
+run*) exec testreport ;;
+esac
+`
+	bin := t.TempDir()
+	if err := os.WriteFile(filepath.Join(bin, "go"), []byte(goCommand), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	if out, err := exec.Command("go", "build", "-o", bin, "../../tools/testreport").CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+
+	for name, program := range map[string]string{"sh": "dash", "grep": "grep", "echo": "echo"} {
+		path, err := exec.LookPath(program)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := os.Symlink(path, filepath.Join(bin, name)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return bin
 }
