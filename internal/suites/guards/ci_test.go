@@ -5,19 +5,18 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"runtime"
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"github.com/google/go-cmp/cmp"
 )
 
 // runBesideCheckout runs a script in a new directory. Besides the given files, the directory has
 // kgen's Makefile and CI scripts in kgen. The programs in bin replace those on the PATH.
 func runBesideCheckout(t *testing.T, files map[string]string, script string) (string, error) {
 	t.Helper()
-	if _, err := exec.LookPath("make"); err != nil || runtime.GOOS == "windows" {
-		t.Skip("needs make on Unix")
-	}
+	needOnUnix(t, "make", "bash")
 
 	tree := fstest.MapFS{}
 	for name, text := range files {
@@ -76,6 +75,38 @@ func TestCIUsesOnlyCompleteSharedDirectory(t *testing.T) {
 
 			if got := variable.FindAllString(out, -1); len(got) != c.want {
 				t.Errorf(".ci/run sets %q, want %d variables", got, c.want)
+			}
+		})
+	}
+}
+
+func TestCIRunsTestsWithoutRoot(t *testing.T) {
+	for _, c := range []struct {
+		name, uid, steps string
+		want             []string
+	}{
+		{"root", "0", "test lint testall", []string{"unprivileged test testall", "make lint"}},
+		{"root, one step", "0", "build testall", []string{"make build", "unprivileged testall"}},
+		{"user", "1000", "test lint testall", []string{"make test", "make lint", "make testall"}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			files := map[string]string{
+				"bin/id":                "#!/bin/sh\necho " + c.uid + "\n",
+				"bin/make":              "#!/bin/sh\necho make \"$@\"\n",
+				"kgen/.ci/unprivileged": "#!/bin/sh\necho unprivileged \"$@\"\n",
+			}
+			for _, tool := range []string{"actionlint", "busybox", "fish", "node", "tsc", "zsh"} {
+				files["bin/"+tool] = "#!/bin/sh\n" // or .ci/run would install it
+			}
+
+			out, err := runBesideCheckout(t, files, "kgen/.ci/run "+c.steps)
+			if err != nil {
+				t.Fatal(err, out)
+			}
+
+			got := regexp.MustCompile(`(?m)^(make|unprivileged) .*`).FindAllString(out, -1)
+			if diff := cmp.Diff(c.want, got); diff != "" {
+				t.Errorf("commands (-want +got):\n%s", diff)
 			}
 		})
 	}
