@@ -1,5 +1,5 @@
 # Checks whose result can change without a commit: new releases of Kafka, Go and
-# dependencies, fuzzing, other random seeds, and vulnerabilities.
+# dependencies, fuzzing, other random seeds, and vulnerabilities. Also the long tests on macOS and Windows.
 name: weekly
 
 on:
@@ -11,6 +11,20 @@ permissions:
   contents: read
 
 jobs:
+  testall:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+        go: ["1.24.0", stable]
+    runs-on: ${{ matrix.os }}
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-go@v6
+        with:
+          go-version: ${{ matrix.go }}
+      - run: go test -timeout 60m ./...
+
   follow:
     runs-on: ubuntu-latest
     steps:

@@ -26,6 +26,9 @@ func TestWorkflowsAreValid(t *testing.T) {
 		workflows["private clone"] = workflows["check"] + blockWith(t, "ci.md", "secrets.")
 		workflows["upgrade after a release"] = blockIn(t, root+"/internal/tools/release/published/bot.md", "name: Upgrade kgen")
 	}
+	for _, name := range []string{"check.yml", "release.yml", "weekly.yml"} {
+		workflows["own "+name] = readPage(t, root+"/.github/workflows/"+name)
+	}
 
 	for name, text := range workflows {
 		t.Run(name, func(t *testing.T) {
