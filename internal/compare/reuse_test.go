@@ -48,6 +48,17 @@ func TestNameReusedInUnstableVersion(t *testing.T) {
 	}
 }
 
+func TestRenameInUnstableVersion(t *testing.T) {
+	from, to := lampWith(t, "0-1", "Lag int32 1+"), lampWith(t, "0-1", "Delay int32 1+")
+	from.Messages[0].Unstable, to.Messages[0].Unstable = true, true
+
+	diffs := Sets(from, to)
+
+	if len(diffs) != 1 || diffs[0].Kind != Name {
+		t.Errorf("want only a rename:\n%s", lines(diffs))
+	}
+}
+
 func TestSuccessorsOfLostField(t *testing.T) {
 	tests := []struct {
 		name, to string
