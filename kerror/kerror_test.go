@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"testing"
 
 	"github.com/kgen-go/kgen/kerror"
@@ -75,9 +74,18 @@ func TestErr(t *testing.T) {
 	}
 }
 
-func TestCodesAscend(t *testing.T) {
+// Kafka numbers its codes from -1 without gaps. A release may add codes, but removes none.
+func TestCodesAreContiguous(t *testing.T) {
+	const inKafka44 = 138
+
 	codes := kerror.Codes()
-	if len(codes) != 138 || !slices.IsSorted(codes) {
-		t.Errorf("got %d codes, sorted: %t", len(codes), slices.IsSorted(codes))
+
+	if len(codes) < inKafka44 {
+		t.Errorf("got %d codes, want at least the %d of Kafka 4.4", len(codes), inKafka44)
+	}
+	for i, code := range codes {
+		if want := kerror.Code(i - 1); code != want {
+			t.Fatalf("Codes()[%d] = %d, want %d", i, code, want)
+		}
 	}
 }
