@@ -12,6 +12,7 @@ import (
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
@@ -32,7 +33,12 @@ func scripted(code kerror.Code) (*fakebroker.Broker, *[]string) {
 	kapi.Handle(&b.Server, func(_ *kafka.RequestHeader, req *kafka.ProduceRequest, _ *kafka.ProduceResponse) error {
 		batch, _, err := records.ReadBatch(req.TopicData[0].PartitionData[0].Records, nil)
 		requests = append(requests, fmt.Sprintf("%d/%d sequence %d", batch.ProducerID, batch.ProducerEpoch, batch.BaseSequence))
-		if len(requests) == 1 {
+		switch {
+		case req.Acks != -1:
+			return kerror.InvalidRequiredAcks.Err()
+		case !batch.Attributes.IsTransactional():
+			return kerror.InvalidTxnState.Err()
+		case len(requests) == 1:
 			return code.Err()
 		}
 		return err
@@ -46,15 +52,15 @@ func scripted(code kerror.Code) (*fakebroker.Broker, *[]string) {
 	return b, &requests
 }
 
-// runWith runs the program with a broker that has the topic orders.
-func runWith(t *testing.T, b *fakebroker.Broker, topic string) error {
+// start gives a broker the topic orders, starts it, and returns its address.
+func start(t *testing.T, b *fakebroker.Broker) string {
 	t.Helper()
 	b.AddTopic("orders", 1)
 	if err := b.Start("127.0.0.1:0"); err != nil {
 		t.Fatal(err)
 	}
-	defer b.Close()
-	return run(b.Addr().String(), topic)
+	t.Cleanup(func() { b.Close() })
+	return b.Addr().String()
 }
 
 func TestFirstProduceFails(t *testing.T) {
@@ -83,7 +89,7 @@ func TestFirstProduceFails(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			b, requests := scripted(test.code)
 
-			err := runWith(t, b, "orders")
+			err := run(start(t, b), "orders")
 
 			if !errors.Is(err, test.wantErr) {
 				t.Errorf("run() = %v, want %v", err, test.wantErr)
@@ -95,10 +101,55 @@ func TestFirstProduceFails(t *testing.T) {
 	}
 }
 
+func TestSequenceCountsAllEarlierRecords(t *testing.T) {
+	b, requests := scripted(kerror.None)
+	cluster, err := kapi.Connect(t.Context(), start(t, b), "test")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer cluster.Close()
+	p, err := newProducer(t.Context(), cluster, "test")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for range 3 {
+		if err := p.produce(t.Context(), partition{"orders", 0}, "a", "b"); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	want := []string{"7/32766 sequence 0", "7/32766 sequence 2", "7/32766 sequence 4"}
+	if d := cmp.Diff(want, *requests); d != "" {
+		t.Errorf("requests (-want +got):\n%s", d)
+	}
+}
+
+// A cluster that was upgraded to Kafka 4 offers EndTxn 5 before its feature allows that version.
+func TestOlderTransactionProtocol(t *testing.T) {
+	b, requests := scripted(kerror.None)
+	kapi.Handle(&b.Server, func(_ *kafka.RequestHeader, _ *kafka.ApiVersionsRequest, resp *kafka.ApiVersionsResponse) error {
+		for key, versions := range kapi.Ours() {
+			api := kwire.Add(&resp.ApiKeys)
+			api.ApiKey, api.MinVersion, api.MaxVersion = int16(key), versions.Lowest, versions.Highest
+		}
+		resp.FinalizedFeaturesEpoch = 1
+		feature := kwire.Add(&resp.FinalizedFeatures)
+		feature.Name, feature.MaxVersionLevel = "transaction.version", 1
+		return nil
+	})
+
+	err := run(start(t, b), "orders")
+
+	if err == nil || !strings.Contains(err.Error(), "transaction.version 2") || len(*requests) > 0 {
+		t.Errorf("run() = %v after %q, want an error that names the feature, and no requests", err, *requests)
+	}
+}
+
 func TestUnknownTopic(t *testing.T) {
 	b, _ := scripted(kerror.None)
 
-	err := runWith(t, b, "missing")
+	err := run(start(t, b), "missing")
 
 	if want := "topic missing: UNKNOWN_TOPIC_OR_PARTITION"; err == nil || err.Error() != want {
 		t.Errorf("run() = %v, want %s", err, want)
@@ -106,7 +157,7 @@ func TestUnknownTopic(t *testing.T) {
 }
 
 func TestBrokerWithoutTransactions(t *testing.T) {
-	err := runWith(t, fakebroker.NewUnstarted(), "orders")
+	err := run(start(t, fakebroker.NewUnstarted()), "orders")
 
 	if err == nil || !strings.Contains(err.Error(), "transaction.version 2") {
 		t.Errorf("run() = %v, want an error that names the feature", err)
