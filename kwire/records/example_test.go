@@ -64,6 +64,24 @@ func ExampleReader() {
 	// truncated: 50 bytes
 }
 
+// A consumer that has caught up gets no data. StartOffset keeps its place.
+func ExampleReader_NextOffset() {
+	options := &records.Options{StartOffset: 100}
+	for _, data := range [][]byte{fetched(), nil} {
+		r := records.NewReader(data, options)
+		for _, err := range r.Records() {
+			if err != nil {
+				log.Fatal(err)
+			}
+		}
+		options.StartOffset = r.NextOffset()
+		fmt.Println("fetch next from", options.StartOffset)
+	}
+	// Output:
+	// fetch next from 103
+	// fetch next from 103
+}
+
 // With the isolation level read_committed, a fetch response still contains the
 // records of aborted transactions. It also lists these transactions, so that
 // the client can skip their records.
@@ -101,7 +119,8 @@ func ExampleReader_Batches() {
 
 	slices.SortFunc(aborted, func(a, b transaction) int { return cmp.Compare(a.FirstOffset, b.FirstOffset) })
 	aborting := make(map[int64]bool) // the producers whose current transaction will be aborted
-	for b, err := range records.NewReader(data, nil).Batches() {
+	r := records.NewReader(data, &records.Options{StartOffset: fetchOffset})
+	for b, err := range r.Batches() {
 		if err != nil {
 			log.Fatal(err)
 		}
@@ -127,9 +146,11 @@ func ExampleReader_Batches() {
 			}
 		}
 	}
+	fmt.Println("fetch next from", r.NextOffset()) // even if all records were aborted
 	// Output:
 	// 1: unread
 	// 7: second try
+	// fetch next from 9
 }
 
 // A producer sends one batch after another. When a batch is full, the Builder
