@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -28,7 +29,7 @@ var committedValues = []string{
 	"last",
 }
 
-// Kafka's consumer and the excerpt in docs/records.md must see only what
+// Kafka's consumer and fetchCommitted in docs/records.md must see only what
 // examples/transactions has committed.
 func TestGuideTransactions(t *testing.T) {
 	const topic = "guide-transactions"
@@ -52,12 +53,15 @@ func TestGuideTransactions(t *testing.T) {
 		})
 	}
 
-	t.Run("excerpt", func(t *testing.T) {
-		reader := b.buildCommittedReader(t)
-		for offset := range committedValues {
-			got := run(t, ".", reader, topic, fmt.Sprint(offset))
+	t.Run("fetchCommitted", func(t *testing.T) {
+		program := buildTransactionRecipes(t)
+		end := len(committedValues)
+		for offset := range end + 1 {
+			want := committedFrom(offset) + fmt.Sprintln("next", end)
 
-			if diff := cmp.Diff(committedFrom(offset), got); diff != "" {
+			got := run(t, ".", program, b.Addr, "read", topic, fmt.Sprint(offset))
+
+			if diff := cmp.Diff(want, got); diff != "" {
 				t.Errorf("records from offset %d (-want +got):\n%s", offset, diff)
 			}
 		}
@@ -111,12 +115,35 @@ func committedFrom(start int) string {
 	return lines.String()
 }
 
-// buildCommittedReader returns the path of a program that runs the manual's excerpt.
-func (b broker) buildCommittedReader(t *testing.T) string {
-	outline, err := os.ReadFile("testdata/committed.go.txt")
-	must(t, "reading the program", err)
+var transactionExcerpt = regexp.MustCompile("(?s)<!-- excerpt: examples/transactions/\\S+ -->\n```go\n(.*?)```")
 
-	before, after, _ := strings.Cut(goBlock(t, "records.md", "type transaction "), "// ...")
-	complete := strings.NewReplacer("// BEFORE THE OMISSION", before, "// AFTER THE OMISSION", after)
-	return b.buildProgram(t, complete.Replace(string(outline)))
+// buildTransactionRecipes compiles testdata/transactions.go.txt with the code that
+// docs/records.md shows, and returns the path of the program. Only the helpers that the
+// page does not show come from the example.
+func buildTransactionRecipes(t *testing.T) string {
+	read := func(path string) []byte {
+		text, err := os.ReadFile(path)
+		must(t, "reading the source", err)
+		return text
+	}
+	source := read("testdata/transactions.go.txt")
+	for _, excerpt := range transactionExcerpt.FindAllSubmatch(read(root+"/docs/records.md"), -1) {
+		source = append(source, excerpt[1]...)
+	}
+
+	dir := t.TempDir()
+	program := filepath.Join(dir, "recipes.exe")
+	args := []string{"build", "-o", program}
+	for name, text := range map[string][]byte{
+		"main.go":    source,
+		"leader.go":  read(root + "/examples/transactions/leader.go"),
+		"version.go": read(root + "/examples/transactions/version.go"),
+	} {
+		path := filepath.Join(dir, name)
+		must(t, "saving the source", os.WriteFile(path, text, 0o644))
+		args = append(args, path)
+	}
+
+	run(t, ".", "go", args...)
+	return program
 }

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
+	"strconv"
 	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
@@ -37,7 +39,7 @@ func sendOnce(ctx context.Context, cluster *kapi.Cluster, to partition, req *kaf
 	if err != nil {
 		return err
 	}
-	conn, err := cluster.Broker(ctx, leader)
+	conn, err := cluster.Broker(ctx, leader.NodeId)
 	if err != nil {
 		return err
 	}
@@ -49,22 +51,36 @@ func sendOnce(ctx context.Context, cluster *kapi.Cluster, to partition, req *kaf
 	return kapi.Err(resp)
 }
 
-// findLeader returns the node ID of a partition's leader. A busy producer would cache it
-// until a request fails.
-func findLeader(ctx context.Context, cluster *kapi.Cluster, of partition) (int32, error) {
+// openLeader opens a connection of its own to a partition's leader. A Fetch that waits on
+// a connection from cluster.Broker would delay the other users of that connection.
+func openLeader(ctx context.Context, config kapi.Config, cluster *kapi.Cluster, of partition) (*kapi.Conn, error) {
+	leader, err := findLeader(ctx, cluster, of)
+	if err != nil {
+		return nil, err
+	}
+	return config.Open(ctx, net.JoinHostPort(leader.Host, strconv.Itoa(int(leader.Port))))
+}
+
+// findLeader returns a partition's leader. A busy producer would cache it until a request
+// fails.
+func findLeader(ctx context.Context, cluster *kapi.Cluster, of partition) (*kafka.MetadataResponseBroker, error) {
 	metadata, err := cluster.Metadata(ctx, of.topic)
 	if err != nil {
-		return 0, err
+		return nil, err
 	}
 
 	topic := metadata.Topics[0]
 	if topic.ErrorCode != kerror.None { // not wrapped, so that a misspelled name is not retried
-		return 0, fmt.Errorf("topic %s: %v", of.topic, topic.ErrorCode)
+		return nil, fmt.Errorf("topic %s: %v", of.topic, topic.ErrorCode)
 	}
 	for _, p := range topic.Partitions {
-		if p.PartitionIndex == of.index {
-			return p.LeaderId, p.ErrorCode.Err()
+		if p.PartitionIndex != of.index {
+			continue
 		}
+		if leader := metadata.FindBroker(p.LeaderId); leader != nil {
+			return leader, p.ErrorCode.Err()
+		}
+		return nil, kerror.LeaderNotAvailable.Err()
 	}
-	return 0, fmt.Errorf("topic %s has no partition %d", of.topic, of.index)
+	return nil, fmt.Errorf("topic %s has no partition %d", of.topic, of.index)
 }

@@ -1,6 +1,10 @@
 // Command transactions is a transactional producer. It commits one transaction to
 // partition 0 of an existing topic, and aborts the next.
 //
+// The package also has functions for programs that consume, which this command does not
+// call: fetchCommitted reads only committed records, and copyPartition copies them to
+// another partition exactly once.
+//
 // It needs Kafka 4.0 or later, with the feature transaction.version at 2. The fake
 // broker has no transactions.
 package main

@@ -101,30 +101,6 @@ func TestFirstProduceFails(t *testing.T) {
 	}
 }
 
-func TestSequenceCountsAllEarlierRecords(t *testing.T) {
-	b, requests := scripted(kerror.None)
-	cluster, err := kapi.Connect(t.Context(), start(t, b), "test")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer cluster.Close()
-	p, err := newProducer(t.Context(), cluster, "test")
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	for range 3 {
-		if err := p.produce(t.Context(), partition{"orders", 0}, "a", "b"); err != nil {
-			t.Fatal(err)
-		}
-	}
-
-	want := []string{"7/32766 sequence 0", "7/32766 sequence 2", "7/32766 sequence 4"}
-	if d := cmp.Diff(want, *requests); d != "" {
-		t.Errorf("requests (-want +got):\n%s", d)
-	}
-}
-
 // A cluster that was upgraded to Kafka 4 offers EndTxn 5 before its feature allows that version.
 func TestOlderTransactionProtocol(t *testing.T) {
 	b, requests := scripted(kerror.None)

@@ -19,13 +19,15 @@ type partition struct {
 	index int32
 }
 
-// A producer runs one transaction at a time. After an error, replace it with a new one.
+// A producer runs one transaction at a time. After an error, replace it with a new one,
+// but first repeat a commit whose outcome is unknown.
 type producer struct {
 	cluster         *kapi.Cluster
 	transactionalID string
 	id              int64
 	epoch           int16
 	sequences       map[partition]int32 // of the next record
+	inTransaction   bool
 }
 
 // newProducer fences any earlier producer with this ID, and aborts its open transaction.
@@ -47,8 +49,13 @@ func newProducer(ctx context.Context, cluster *kapi.Cluster, transactionalID str
 	}, nil
 }
 
-// produce writes values as one batch. It starts a transaction unless one is open.
+// produce writes values in as many batches as they need. It starts a transaction unless
+// one is open. Without values, it does nothing.
 func (p *producer) produce(ctx context.Context, to partition, values ...string) error {
+	if len(values) == 0 {
+		return nil // the batch would be null, and Kafka would never respond
+	}
+
 	var recs []records.Record
 	for _, value := range values {
 		recs = append(recs, records.Record{Timestamp: time.Now().UnixMilli(), Value: []byte(value)})
@@ -57,6 +64,13 @@ func (p *producer) produce(ctx context.Context, to partition, values ...string) 
 		Producer:      &records.Producer{ID: p.id, Epoch: p.epoch, BaseSequence: p.sequences[to]},
 		Transactional: true,
 	}, recs...)
+	if errors.Is(err, records.ErrFull) {
+		half := len(values) / 2
+		if err := p.produce(ctx, to, values[:half]...); err != nil {
+			return err
+		}
+		return p.produce(ctx, to, values[half:]...)
+	}
 	if err != nil {
 		return err
 	}
@@ -68,6 +82,8 @@ func (p *producer) produce(ctx context.Context, to partition, values ...string) 
 	topic.Name = to.topic
 	data := kwire.Add(&topic.PartitionData)
 	data.Index, data.Records = to.index, batch
+
+	p.inTransaction = true // even if the request fails, the broker may have started one
 	if err := sendToLeader(ctx, p.cluster, to, req); err != nil {
 		return err
 	}
@@ -76,9 +92,13 @@ func (p *producer) produce(ctx context.Context, to partition, values ...string) 
 	return nil
 }
 
-// end commits or aborts the open transaction. Kafka rejects a commit with
-// INVALID_TXN_STATE if nothing was produced.
+// end commits or aborts the open transaction, if there is one. After an error, the outcome
+// can be unknown, and it is safe to call end again with the same argument.
 func (p *producer) end(ctx context.Context, committed bool) error {
+	if !p.inTransaction {
+		return nil // Kafka would reject a commit with INVALID_TXN_STATE
+	}
+
 	req := kafka.NewEndTxnRequest()
 	req.TransactionalId, req.Committed = p.transactionalID, committed
 	req.ProducerId, req.ProducerEpoch = p.id, p.epoch
@@ -89,20 +109,6 @@ func (p *producer) end(ctx context.Context, committed bool) error {
 
 	p.id, p.epoch = resp.ProducerId, resp.ProducerEpoch
 	clear(p.sequences) // they restart at 0 with each epoch
-	return nil
-}
-
-// requireTransactionsV2 returns an error if the cluster has the older protocol, in which
-// a producer must send AddPartitionsToTxn, and EndTxn returns no epoch.
-func requireTransactionsV2(ctx context.Context, cluster *kapi.Cluster) error {
-	conn, err := cluster.Any(ctx)
-	if err != nil {
-		return err
-	}
-
-	// Version considers the cluster's transaction.version as well as the broker's versions.
-	if version, err := conn.Version(kafka.NewEndTxnRequest()); err != nil || version < 5 {
-		return errors.New("this producer needs Kafka 4.0 or later, with transaction.version 2")
-	}
+	p.inTransaction = false
 	return nil
 }

@@ -1,0 +1,210 @@
+package broker_test
+
+import (
+	"fmt"
+	"os/exec"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/kgen-go/kgen/conformance/internal/cluster"
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kenum"
+	"github.com/kgen-go/kgen/kwire"
+	"github.com/kgen-go/kgen/kwire/records"
+)
+
+const (
+	copierName = "guide-copier"
+	copierFrom = "guide-copier-from"
+	copierTo   = "guide-copier-to"
+)
+
+// The copier in docs/records.md must copy each committed record exactly once. The input is
+// the numbers 0 to 299, in transactions of 50. Each transaction takes 51 offsets, with its marker.
+func TestGuideCopiesExactlyOnce(t *testing.T) {
+	c := newCopyTrial(t)
+
+	// Idle rounds stay at the end of the input, and send no EndTxn.
+	c.write("commit", numbers(0, 50))
+	copier := c.start("copy")
+	copier.pass("fetch 0", "commit", "fetch 51", "fetch 51")
+	idle := copier.await("fetch 51")
+
+	// An aborted transaction needs three fetches. The first two yield only an offset to commit.
+	large := strings.Repeat("x", 700_000)
+	c.write("abort", []string{large, large, large})
+	c.write("commit", numbers(50, 100))
+	idle.fate <- deliver
+	copier.pass("commit", "fetch 52", "commit", "fetch 53", "commit")
+
+	// The process is killed before its EndTxn reaches the broker. The next one repeats the round.
+	c.write("commit", numbers(100, 150))
+	copier.pass("fetch 106")
+	copier.await("commit")
+	copier.stop()
+	copier = c.start("copy")
+	copier.pass("fetch 106", "commit")
+
+	// The response to a commit is lost, and the process exits. The next one skips that round.
+	c.write("commit", numbers(150, 200))
+	copier.pass("fetch 157")
+	copier.await("commit").fate <- loseResponse
+	wantLostResponse(t, copier.awaitExit())
+
+	// One producer aborts a round, repeats it, loses the response to the commit, and resends it.
+	// Its next transaction works only if the second response had the current epoch.
+	c.write("commit", numbers(200, 250))
+	copier = c.start("retry")
+	copier.pass("fetch 208", "abort", "fetch 208")
+	copier.await("commit").fate <- loseResponse
+	copier.pass("commit")
+	c.write("commit", numbers(250, 300))
+	copier.pass("fetch 259", "commit")
+	wantLostResponse(t, copier.awaitExit())
+
+	// Nothing is left to copy.
+	copier = c.start("copy")
+	copier.await("fetch 310")
+	copier.stop()
+
+	wantLog := []string{
+		"0-49", "commit",
+		"50-99", "commit",
+		"100-149", "abort", "100-149", "commit",
+		"150-199", "commit",
+		"200-249", "abort", "200-249", "commit",
+		"250-299", "commit",
+	}
+	if diff := cmp.Diff(wantLog, c.outputBatches()); diff != "" {
+		t.Errorf("batches in the output (-want +got):\n%s", diff)
+	}
+	if diff := cmp.Diff(append(numbers(0, 300), "last"), c.consumeOutput(301)); diff != "" {
+		t.Errorf("values that Kafka's consumer reads (-want +got):\n%s", diff)
+	}
+}
+
+func wantLostResponse(t *testing.T, output string) {
+	t.Helper()
+	if strings.Count(output, "\n") != 1 || !strings.Contains(output, "EndTxnRequest v5") {
+		t.Fatalf("the copier printed %q, want one error from EndTxn", output)
+	}
+}
+
+// numbers returns the numbers from start up to, but not including, end.
+func numbers(start, end int) []string {
+	var values []string
+	for n := start; n < end; n++ {
+		values = append(values, fmt.Sprint(n))
+	}
+	return values
+}
+
+// A copyTrial has the topics of a copier, and the program that fills and copies them.
+type copyTrial struct {
+	t       *testing.T
+	broker  broker
+	cluster *kapi.Cluster
+	program string
+}
+
+func newCopyTrial(t *testing.T) copyTrial {
+	b := theBroker(t)
+	c := b.connect(t)
+	b.topic(t, b.dial(t), copierFrom)
+	b.topic(t, b.dial(t), copierTo)
+
+	// A new broker can take longer to start its coordinators than the program waits.
+	_, err := kapi.Ask(t.Context(), c, initProducerID(kwire.StringOf(copierName)))
+	must(t, "waiting for the transaction coordinator", err)
+	committedOffsets(t, c, copierName)
+
+	return copyTrial{t: t, broker: b, cluster: c, program: buildTransactionRecipes(t)}
+}
+
+// start runs a command of the program that copies.
+func (c copyTrial) start(command string) *stepper {
+	c.t.Helper()
+	return c.broker.startStepper(c.t, c.program, command, copierName, copierFrom, copierTo)
+}
+
+// write adds a transaction to the input, and waits for its marker.
+func (c copyTrial) write(outcome string, values []string) {
+	c.t.Helper()
+	cmd := exec.CommandContext(c.t.Context(), c.program, c.broker.Addr, "write", copierFrom, outcome)
+	cmd.Stdin = strings.NewReader(strings.Join(values, " "))
+	if out, err := cmd.CombinedOutput(); err != nil {
+		c.t.Fatalf("writing the input: %v\n%s", err, out)
+	}
+	c.awaitMarkers(copierFrom)
+}
+
+// awaitMarkers waits until a topic has no open transaction.
+func (c copyTrial) awaitMarkers(topic string) {
+	c.t.Helper()
+	must(c.t, "waiting for markers", cluster.Within(func() error {
+		stable := c.end(topic, kenum.IsolationLevelReadCommitted)
+		if end := c.end(topic, kenum.IsolationLevelReadUncommitted); stable < end {
+			return fmt.Errorf("%s is stable up to %d, but ends at %d", topic, stable, end)
+		}
+		return nil
+	}))
+}
+
+// end returns the end of a topic, as consumers with an isolation level see it.
+func (c copyTrial) end(topic string, level kenum.IsolationLevel) int64 {
+	c.t.Helper()
+	req := kafka.NewListOffsetsRequest()
+	req.ReplicaId, req.IsolationLevel = -1, int8(level)
+	asked := kwire.Add(&req.Topics)
+	asked.Name = topic
+	kwire.Add(&asked.Partitions).Timestamp = int64(kenum.OffsetSpecLatest)
+
+	resp, err := kapi.Ask(c.t.Context(), c.cluster, req)
+	must(c.t, "ListOffsets", err)
+	return resp.Topics[0].Partitions[0].Offset
+}
+
+// outputBatches describes all that the copier wrote: each batch by its first and last value,
+// and each marker by its type.
+func (c copyTrial) outputBatches() []string {
+	c.awaitMarkers(copierTo)
+	data, err := c.cluster.Fetch(c.t.Context(), copierTo, 0, 0)
+	must(c.t, "Fetch", err)
+
+	var batches []string
+	for b, err := range records.NewReader(data, nil).Batches() {
+		must(c.t, "reading a batch", err)
+		var recs []records.Record
+		for rec, err := range b.Records() {
+			must(c.t, "reading a record", err)
+			recs = append(recs, rec)
+		}
+
+		if !b.Attributes.IsControl() {
+			batches = append(batches, fmt.Sprintf("%.10s-%.10s", recs[0].Value, recs[len(recs)-1].Value))
+			continue
+		}
+		kind, err := recs[0].ControlType()
+		must(c.t, "reading a marker", err)
+		batches = append(batches, strings.ToLower(kind.String()))
+	}
+	return batches
+}
+
+// consumeOutput returns the first n values that Kafka's consumer reads with read_committed.
+// It first appends the value "last", which shows that no duplicate follows the others.
+func (c copyTrial) consumeOutput(n int) []string {
+	last, err := records.Build(nil, records.Record{Timestamp: time.Now().UnixMilli(), Value: []byte("last")})
+	must(c.t, "Build", err)
+	_, err = c.cluster.Produce(c.t.Context(), copierTo, 0, last)
+	must(c.t, "Produce", err)
+
+	return strings.Fields(kafkaTool(c.t, nil, "org.apache.kafka.tools.consumer.ConsoleConsumer",
+		"--bootstrap-server", c.broker.Addr, "--topic", copierTo, "--partition", "0", "--offset", "earliest",
+		"--isolation-level", "read_committed", "--max-messages", fmt.Sprint(n),
+		"--timeout-ms", fmt.Sprint(cluster.Patience.Milliseconds())))
+}

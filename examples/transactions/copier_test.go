@@ -1,0 +1,42 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"testing"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire/records"
+)
+
+func TestCopierCommitsOnlyAfterProgress(t *testing.T) {
+	b, requests := scripted(kerror.None)
+	fetches := [][]byte{nil, transactionalBatch(t, 1, records.BuilderOptions{}, records.Record{}, records.Record{}), nil}
+	kapi.Handle(&b.Server, func(_ *kafka.RequestHeader, req *kafka.FetchRequest, resp *kafka.FetchResponse) error {
+		*requests = append(*requests, fmt.Sprint("fetch ", req.Topics[0].Partitions[0].FetchOffset))
+		if len(fetches) == 0 {
+			return kerror.NotLeaderOrFollower.Err()
+		}
+		resp.Responses[0].Partitions[0].Records, fetches = fetches[0], fetches[1:]
+		return nil
+	})
+	kapi.Handle(&b.Server, func(_ *kafka.RequestHeader, req *kafka.TxnOffsetCommitRequest, _ *kafka.TxnOffsetCommitResponse) error {
+		*requests = append(*requests, fmt.Sprint("offset ", req.Topics[0].Partitions[0].CommittedOffset))
+		return nil
+	})
+	b.AddTopic("copies", 1)
+	config := kapi.Config{Addrs: []string{start(t, b)}}
+
+	err := copyPartition(t.Context(), config, "copier", orders, partition{"copies", 0})
+
+	if want := kerror.NotLeaderOrFollower.Err(); !errors.Is(err, want) {
+		t.Errorf("copyPartition() = %v, want %v", err, want)
+	}
+	wantRequests(t, requests,
+		"fetch 0",
+		"fetch 0", "7/32766 sequence 0", "offset 2", "7/32766 committed true",
+		"fetch 2",
+		"fetch 2")
+}

@@ -1,0 +1,78 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kenum"
+	"github.com/kgen-go/kgen/kwire"
+	"github.com/kgen-go/kgen/kwire/records"
+)
+
+// fetchCommitted returns committed records from an offset on, and the offset to fetch next.
+// At the end of the partition, it waits up to half a second for new records.
+func fetchCommitted(ctx context.Context, leader *kapi.Conn, from partition, offset int64) (recs []records.Record, next int64, err error) {
+	req := kafka.NewFetchRequest()
+	req.IsolationLevel = int8(kenum.IsolationLevelReadCommitted)
+	req.MinBytes, req.MaxWaitMs = 1, 500
+	topic := kwire.Add(&req.Topics)
+	topic.Topic = from.topic
+	p := kwire.Add(&topic.Partitions)
+	p.Partition, p.FetchOffset, p.PartitionMaxBytes = from.index, offset, 1<<20
+
+	resp, err := kapi.DoContext(ctx, leader, req)
+	if err != nil {
+		return nil, offset, err
+	}
+	if err := kapi.Err(resp); err != nil {
+		return nil, offset, err
+	}
+	if len(resp.Responses) == 0 || len(resp.Responses[0].Partitions) == 0 {
+		return nil, offset, nil // a quota delays the records
+	}
+	return committedRecords(&resp.Responses[0].Partitions[0], offset)
+}
+
+// committedRecords is the part of fetchCommitted that reads the response. It drops markers,
+// aborted transactions, and the records before offset.
+func committedRecords(fetched *kafka.FetchResponsePartitionData, offset int64) (recs []records.Record, next int64, err error) {
+	aborted := fetched.AbortedTransactions
+	slices.SortFunc(aborted, func(a, b kafka.FetchResponseAbortedTransaction) int {
+		return cmp.Compare(a.FirstOffset, b.FirstOffset)
+	})
+	aborting := make(map[int64]bool) // the producers whose current transaction will be aborted
+
+	// Without StartOffset, NextOffset would be 0 after an empty response.
+	r := records.NewReader(fetched.Records, &records.Options{StartOffset: offset})
+	for b, err := range r.Batches() {
+		if err != nil {
+			return nil, offset, err
+		}
+		for len(aborted) > 0 && aborted[0].FirstOffset <= b.LastOffset() {
+			aborting[aborted[0].ProducerId] = true
+			aborted = aborted[1:]
+		}
+		control := b.Attributes.IsControl()
+		if !control && b.Attributes.IsTransactional() && aborting[b.ProducerID] {
+			continue
+		}
+
+		for rec, err := range b.Records() {
+			if err != nil {
+				return nil, offset, err
+			}
+			if rec.Offset < offset {
+				continue // the first batch can start earlier
+			}
+			if !control {
+				recs = append(recs, rec)
+			} else if kind, err := rec.ControlType(); err == nil && kind == records.Abort {
+				delete(aborting, b.ProducerID)
+			}
+		}
+	}
+	return recs, r.NextOffset(), nil
+}

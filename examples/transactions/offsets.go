@@ -1,0 +1,60 @@
+package main
+
+import (
+	"context"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kenum"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// commitOffset sets a group's offset if the transaction commits. It starts a transaction
+// unless one is open.
+func (p *producer) commitOffset(ctx context.Context, group string, of partition, next int64) error {
+	req := kafka.NewTxnOffsetCommitRequest()
+	req.TransactionalId, req.GroupId = p.transactionalID, group
+	req.ProducerId, req.ProducerEpoch = p.id, p.epoch
+	topic := kwire.Add(&req.Topics)
+	topic.Name = of.topic
+	offset := kwire.Add(&topic.Partitions)
+	offset.PartitionIndex, offset.CommittedOffset = of.index, next
+
+	p.inTransaction = true
+	_, err := kapi.Ask(ctx, p.cluster, req)
+	return err
+}
+
+// resumeOffset returns a group's committed offset or, if it has none, the partition's first.
+func resumeOffset(ctx context.Context, cluster *kapi.Cluster, group string, of partition) (int64, error) {
+	req := kafka.NewOffsetFetchRequest()
+	req.RequireStable = true // Ask retries while a transaction can still change the offset
+	g := kwire.Add(&req.Groups)
+	g.GroupId = group
+	topic := kwire.Add(&g.Topics)
+	topic.Name, topic.PartitionIndexes = of.topic, []int32{of.index}
+	resp, err := kapi.Ask(ctx, cluster, req)
+	if err != nil {
+		return 0, err
+	}
+
+	if offset := resp.Groups[0].Topics[0].Partitions[0].CommittedOffset; offset >= 0 {
+		return offset, nil
+	}
+	return firstOffset(ctx, cluster, of)
+}
+
+// firstOffset returns the start of a partition, which is not 0 once records have expired.
+func firstOffset(ctx context.Context, cluster *kapi.Cluster, of partition) (int64, error) {
+	req := kafka.NewListOffsetsRequest()
+	req.ReplicaId = -1
+	topic := kwire.Add(&req.Topics)
+	topic.Name = of.topic
+	p := kwire.Add(&topic.Partitions)
+	p.PartitionIndex, p.Timestamp = of.index, int64(kenum.OffsetSpecEarliest)
+	resp, err := kapi.Ask(ctx, cluster, req)
+	if err != nil {
+		return 0, err
+	}
+	return resp.Topics[0].Partitions[0].Offset, nil
+}

@@ -1,0 +1,66 @@
+package main
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/kgen-go/kgen/examples/fakebroker"
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kerror"
+)
+
+func TestTransactionWithOnlyAnOffset(t *testing.T) {
+	b, requests := scripted(kerror.None)
+	kapi.Handle(&b.Server, func(_ *kafka.RequestHeader, req *kafka.TxnOffsetCommitRequest, _ *kafka.TxnOffsetCommitResponse) error {
+		topic := req.Topics[0]
+		*requests = append(*requests, fmt.Sprintf("%d/%d %s at %s-%d offset %d", req.ProducerId, req.ProducerEpoch,
+			req.GroupId, topic.Name, topic.Partitions[0].PartitionIndex, topic.Partitions[0].CommittedOffset))
+		return nil
+	})
+	p := startProducer(t, b)
+
+	must(t, p.commitOffset(t.Context(), "billing", partition{"orders", 3}, 42))
+	must(t, p.end(t.Context(), commit))
+
+	wantRequests(t, requests, "7/32766 billing at orders-3 offset 42", "7/32766 committed true")
+}
+
+func TestResumeOffset(t *testing.T) {
+	const first = 5 // earlier records have expired
+	for name, test := range map[string]struct {
+		committed int64
+		pending   int64 // of a transaction that completes after the first request, or 0
+		want      int64
+	}{
+		"committed":           {committed: 10, want: 10},
+		"committed zero":      {committed: 0, want: 0},
+		"no commit":           {committed: -1, want: first},
+		"pending transaction": {committed: 10, pending: 20, want: 20},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := fakebroker.NewUnstarted()
+			kapi.Handle(&b.Server, func(_ *kafka.RequestHeader, req *kafka.OffsetFetchRequest, resp *kafka.OffsetFetchResponse) error {
+				result := &resp.Groups[0].Topics[0].Partitions[0]
+				result.CommittedOffset = test.committed
+				if test.pending > 0 && req.RequireStable {
+					result.CommittedOffset, result.ErrorCode = -1, kerror.UnstableOffsetCommit
+					test.committed, test.pending = test.pending, 0
+				}
+				return nil
+			})
+			kapi.Handle(&b.Server, func(_ *kafka.RequestHeader, req *kafka.ListOffsetsRequest, resp *kafka.ListOffsetsResponse) error {
+				if isEarliest := req.Topics[0].Partitions[0].Timestamp == -2; isEarliest {
+					resp.Topics[0].Partitions[0].Offset = first
+				}
+				return nil
+			})
+
+			got, err := resumeOffset(t.Context(), connect(t, b), "billing", orders)
+
+			if err != nil || got != test.want {
+				t.Errorf("resumeOffset() = %d, %v, want %d", got, err, test.want)
+			}
+		})
+	}
+}
