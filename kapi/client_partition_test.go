@@ -3,10 +3,12 @@ package kapi_test
 import (
 	"context"
 	"errors"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/records"
@@ -70,6 +72,48 @@ func TestPartition(t *testing.T) {
 		if _, err := c.Produce(t.Context(), bad.topic, bad.partition, nil); !errors.Is(err, bad.want.Err()) {
 			t.Errorf("Produce to %s-%d: got error %v, want %s", bad.topic, bad.partition, err, bad.want)
 		}
+	}
+}
+
+// hangUpOnNullRecords stands in for Kafka, which rejects empty records, and never responds to null ones.
+func hangUpOnNullRecords(_ int32, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+	if req.TopicData[0].PartitionData[0].Records == nil {
+		return errHangUp
+	}
+	resp.Responses[0].PartitionResponses[0].ErrorCode = kerror.InvalidRecord
+	return nil
+}
+
+func TestProduceWithoutBatchFails(t *testing.T) {
+	for name, batch := range map[string][]byte{"nil": nil, "empty": {}} {
+		t.Run(name, func(t *testing.T) {
+			n := newNetwork()
+			on(n, hangUpOnNullRecords)
+
+			_, err := n.connect(t, 0).Produce(t.Context(), "t", 0, batch)
+
+			wantError(t, err, kerror.InvalidRecord.Err())
+		})
+	}
+}
+
+func TestRequestBuiltByHandKeepsNullRecords(t *testing.T) {
+	n := newNetwork()
+	var isNull atomic.Bool
+	on(n, func(_ int32, req *kafka.ProduceRequest, _ *kafka.ProduceResponse) error {
+		isNull.Store(req.TopicData[0].PartitionData[0].Records == nil)
+		return nil
+	})
+	req := kafka.NewProduceRequest()
+	req.Acks = -1
+	topic := kwire.Add(&req.TopicData)
+	topic.Name = "t"
+	kwire.Add(&topic.PartitionData).Records = nil
+
+	must(kapi.DoContext(t.Context(), must(n.connect(t, 0).Broker(t.Context(), 0)), req))
+
+	if !isNull.Load() {
+		t.Error("the broker got records, want null")
 	}
 }
 
