@@ -97,8 +97,14 @@ func (c *splitCall) merge() kwire.Message {
 
 // errorResult builds the result for an item that did not get one from a broker.
 func (c *splitCall) errorResult(it *item) entry {
+	shape := &c.api.items.response
 	resp := errorResponse(c.resp, c.requestFor([]*item{it}), c.req.Info().Highest, resultCode(it.err))
-	return c.api.items.response.entries(resp)[0]
+
+	result := shape.entries(resp)[0]
+	if shape.partitions != "" {
+		shape.nameTopic(&result, it.key.name) // the highest version may have only its ID
+	}
+	return result
 }
 
 // resultCode returns the error code that best describes err.

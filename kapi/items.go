@@ -138,6 +138,12 @@ func (k entryKey) primary() entryKey {
 	return k
 }
 
+// hasTopicOf reports whether two partitions belong to the same topic.
+func (k entryKey) hasTopicOf(other entryKey) bool {
+	k.number = other.number
+	return k.primary() == other.primary()
+}
+
 // with returns a shallow copy of m that lists only the given entries.
 func (s *listShape) with(m kwire.Message, entries ...entry) kwire.Message {
 	m = shallowCopy(m)
@@ -150,7 +156,7 @@ func (s *listShape) with(m kwire.Message, entries ...entry) kwire.Message {
 			push(list, e.value)
 			continue
 		}
-		if i == 0 || e.key.name != entries[i-1].key.name {
+		if i == 0 || !e.key.hasTopicOf(entries[i-1].key) {
 			partitions = push(list, e.topic).FieldByName(s.partitions)
 			partitions.SetZero()
 		}
