@@ -56,8 +56,10 @@ const (
 
 	// ReplicaNotAvailable is REPLICA_NOT_AVAILABLE, retriable. A replica is not
 	// available at the moment, for example in AlterReplicaLogDirs, or because a
-	// broker in the metadata is down. Refresh the metadata. Reading and writing
-	// are not affected.
+	// broker in the metadata is down. Refresh the metadata. In a Metadata
+	// response, it does not prevent reading or writing. With tiered storage, Fetch
+	// and ListOffsets can fail with it while the broker loads its remote log
+	// metadata; retry them.
 	ReplicaNotAvailable Code = 9
 
 	// MessageTooLarge is MESSAGE_TOO_LARGE. A record batch is larger than
@@ -457,7 +459,8 @@ const (
 
 	// UnstableOffsetCommit is UNSTABLE_OFFSET_COMMIT, retriable. The client asked
 	// for stable offsets, but the partition has offsets in transactions that are
-	// still open. Retry when these transactions have ended.
+	// still open or have only just ended. Retry until these transactions are
+	// complete.
 	UnstableOffsetCommit Code = 88
 
 	// ThrottlingQuotaExceeded is THROTTLING_QUOTA_EXCEEDED, retriable. The client
@@ -713,7 +716,7 @@ var meanings = [...]string{
 	"The broker is not the leader of the partition, and not a follower that can serve the request either. Refresh the metadata and send the request to the current leader.",
 	"The broker could not complete the operation in time, for example because too few replicas acknowledged a write. Retry, but note that the operation may still have succeeded.",
 	"The node cannot serve the request, for example because a KRaft controller is shutting down. Try another node. Clients rarely see this code today.",
-	"A replica is not available at the moment, for example in AlterReplicaLogDirs, or because a broker in the metadata is down. Refresh the metadata. Reading and writing are not affected.",
+	"A replica is not available at the moment, for example in AlterReplicaLogDirs, or because a broker in the metadata is down. Refresh the metadata. In a Metadata response, it does not prevent reading or writing. With tiered storage, Fetch and ListOffsets can fail with it while the broker loads its remote log metadata; retry them.",
 	"A record batch is larger than max.message.bytes of the topic or message.max.bytes of the broker. Split the batch or increase the limit. Retrying does not help.",
 	"A request between nodes of the cluster contains the epoch of a former controller. The sender must find the current controller. Clients do not see this code.",
 	"The metadata of an offset commit is longer than offset.metadata.max.bytes. Shorten it and commit again.",
@@ -792,7 +795,7 @@ var meanings = [...]string{
 	"The partition has no reassignment that could be canceled. It may already be complete.",
 	"OffsetDelete cannot delete the offsets of a topic that members of the group still subscribe to. End the subscription first.",
 	"The broker rejected a record, for example because it has no key in a compacted topic. The response names the records. Correct or remove them.",
-	"The client asked for stable offsets, but the partition has offsets in transactions that are still open. Retry when these transactions have ended.",
+	"The client asked for stable offsets, but the partition has offsets in transactions that are still open or have only just ended. Retry until these transactions are complete.",
 	"The client has exceeded the quota for changes to topics and partitions. Wait for the throttle time in the response and retry. A telemetry request gets this code if it comes before the push interval is over.",
 	"Another producer with the same transactional ID has replaced this one, or the coordinator has aborted its transaction after a timeout. Close this producer.",
 	"The resource in the request does not exist, for example a user with SCRAM credentials. Check the name.",
