@@ -55,12 +55,24 @@ var clusterClaims = []claim{
 		alone: true, // features cannot change while a controller supports none
 	},
 	{
-		name: "FetchSnapshotNeedsLeadersEpoch",
+		name: "KeyInAnotherUnitLooksLikeDefault",
 		quotes: []quote{
-			{"FetchSnapshotRequest.Topics.Partitions.CurrentLeaderEpoch", "rejects every epoch but its own, including -1"},
+			{"DescribeConfigsResponse.Results.Configs.ConfigSource", "also reports 5 if a topic inherits the value from a key in another unit"},
+			{"DescribeConfigsResponse.Results.Configs.Synonyms", "omits a key in another unit"},
+			{"DescribeConfigsResponse.Results.Configs.Synonyms", "unless the broker also has a value in milliseconds"},
 		},
-		run:  fetchSnapshotInEpochs,
-		want: "accepts -1: false, a later epoch: false, its own: true",
+		run: describeInheritedSettings,
+		want: `segment.ms "3600000000" from 5 with synonyms [], ` +
+			`retention.ms "-1" from 4 with synonyms [log.retention.ms log.retention.hours]`,
+	},
+	{
+		name: "NodeIsNotCheckedBeforeSASL",
+		quotes: []quote{
+			{"ApiVersionsRequest.ClusterId", "does not compare the two with its own IDs before SASL authentication"},
+			{"ApiVersionsRequest.NodeId", "does not compare the two with its own IDs before SASL authentication"},
+		},
+		run:  expectAnotherNode,
+		want: "before authentication: NONE, after it: REBOOTSTRAP_REQUIRED",
 	},
 }
 
@@ -70,7 +82,6 @@ var lastClaim = claim{
 	name: "RunningBrokerIsUnregistered",
 	quotes: []quote{
 		{"UnregisterBrokerRequest.BrokerId", "even if the broker is running"},
-		{"UnregisterBrokerRequest.BrokerId", "The default, 0, is a valid node ID"},
 		{"UnregisterBrokerResponse.ErrorMessage", "null or empty when there is none"},
 	},
 	run:  unregisterRunningBroker,
@@ -150,45 +161,39 @@ func unregisterObserver(c *client) string {
 	return call(c, &kafka.UnregisterControllerRequest{ControllerId: id}).ErrorMessage.String()
 }
 
-// awaitSnapshot returns the snapshot to which a controller refers a replica with an empty log.
-func (c *client) awaitSnapshot(epoch int32) (id *kafka.FetchResponseSnapshotId) {
-	c.t.Helper()
-	metadataLog := topic{id: kwire.UUID{15: 1}}
-	req := newFetch(metadataLog, 0)
-	partition := &req.Topics[0].Partitions[0]
-	partition.CurrentLeaderEpoch, partition.LastFetchedEpoch = epoch, 0
-	c.until("the controller has a snapshot", func() bool {
-		id = call(c, req).Responses[0].Partitions[0].SnapshotId
-		return id != nil
-	})
-	return id
-}
+// The broker's file has log.roll.hours, and as a control, log.retention.ms.
+func describeInheritedSettings(c *client) string {
+	req := kafka.NewDescribeConfigsRequest()
+	req.IncludeSynonyms = true
+	entry := kwire.Add(&req.Resources)
+	entry.ResourceType, entry.ResourceName = int8(kenum.ConfigResourceTypeTopic), c.newTopic().name
 
-// Kafka 4.4 answers UNKNOWN_SERVER_ERROR for a wrong epoch and for a missing snapshot alike,
-// so only a snapshot that exists shows the difference.
-func fetchSnapshotInEpochs(c *client) string {
-	describe := kafka.NewDescribeQuorumRequest()
-	log := kwire.Add(&describe.Topics)
-	log.TopicName = "__cluster_metadata"
-	kwire.Add(&log.Partitions).PartitionIndex = 0
-	own := call(c, describe).Topics[0].Partitions[0].LeaderEpoch
+	describe := func(key string) string {
+		entry.ConfigurationKeys = []string{key}
+		config := call(c, req).Results[0].Configs[0]
 
-	controller := c.controller()
-	snapshot := controller.awaitSnapshot(own)
-	accepts := func(epoch int32) bool {
-		req := kafka.NewFetchSnapshotRequest()
-		entry := kwire.Add(&req.Topics)
-		entry.Name = log.TopicName
-		partition := kwire.Add(&entry.Partitions)
-		partition.CurrentLeaderEpoch = epoch
-		partition.SnapshotId.EndOffset, partition.SnapshotId.Epoch = snapshot.EndOffset, snapshot.Epoch
-		return firstCode(send(controller, req)) == kerror.None
+		var synonyms []string
+		for _, synonym := range config.Synonyms {
+			synonyms = append(synonyms, synonym.Name)
+		}
+		return fmt.Sprintf("%s %v from %d with synonyms %v", key, config.Value, config.ConfigSource, synonyms)
 	}
-	return fmt.Sprintf("accepts -1: %v, a later epoch: %v, its own: %v", accepts(-1), accepts(own+1), accepts(own))
+	return describe("segment.ms") + ", " + describe("retention.ms")
 }
 
-// The only node has ID 1. The error for the default shows that the controller looks up 0
-// like any other ID.
+func expectAnotherNode(c *client) string {
+	req := kafka.NewApiVersionsRequest()
+	req.ClientSoftwareName, req.ClientSoftwareVersion = "test", "1"
+	req.ClusterId, req.NodeId = kwire.StringOf("another"), 2
+
+	before := sendVersion(c.unauthenticated(), req, c.newest(req))
+	after := send(c, req)
+
+	return fmt.Sprintf("before authentication: %v, after it: %v", before.ErrorCode, after.ErrorCode)
+}
+
+// The only node has ID 1, so the trial cannot show that the default removes broker 0. The
+// error for the default is that of any unknown ID, even -1.
 func unregisterRunningBroker(c *client) string {
 	req := kafka.NewUnregisterBrokerRequest()
 	withDefault := finalCode(c, req)

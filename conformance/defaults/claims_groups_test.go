@@ -27,7 +27,7 @@ var groupClaims = []claim{
 			{"ConsumerGroupHeartbeatRequest.InstanceId", "must when MemberEpoch is 0 or -2"},
 		},
 		run:  leaveAsStaticConsumer,
-		want: "unset: INVALID_REQUEST, set: NONE",
+		want: "unset: INVALID_REQUEST, set: NONE, members after a return without it: 2",
 	},
 	{
 		name: "StoredMemberHasEmptyRegex",
@@ -43,7 +43,7 @@ var groupClaims = []claim{
 			{"StreamsGroupHeartbeatRequest.InstanceId", "must when MemberEpoch is 0 or -2"},
 		},
 		run:  leaveAsStaticStreamsMember,
-		want: "unset: INVALID_REQUEST, set: NONE",
+		want: "unset: INVALID_REQUEST, set: NONE, members after a return without it: 2",
 	},
 	{
 		name: "StreamsMemberRejoinsWithTimeout",
@@ -97,7 +97,12 @@ func leaveAsStaticConsumer(c *client) string {
 	req.MemberEpoch = leaveTemporarily
 	lacking := *req
 	lacking.InstanceId = kwire.NullString{}
-	return unsetThenSet(c, &lacking, req)
+	leaving := unsetThenSet(c, &lacking, req)
+
+	// With epoch 0 there is no error, but the member does not get its old place.
+	lacking.MemberId, lacking.MemberEpoch = "restarted", 0
+	call(c, &lacking)
+	return fmt.Sprintf("%s, members after a return without it: %d", leaving, len(c.consumerGroup().Members))
 }
 
 // coordinatorLog returns the records of an internal topic, without tombstones.
@@ -146,13 +151,19 @@ func (c *client) newStreamsJoin() *kafka.StreamsGroupHeartbeatRequest {
 
 func leaveAsStaticStreamsMember(c *client) string {
 	req := c.newStreamsJoin()
+	restarted := *req
 	req.InstanceId = kwire.StringOf(c.name)
 	call(c, req)
 
 	req.MemberEpoch, req.Topology = leaveTemporarily, nil
 	lacking := *req
 	lacking.InstanceId = kwire.NullString{}
-	return unsetThenSet(c, &lacking, req)
+	leaving := unsetThenSet(c, &lacking, req)
+
+	restarted.MemberId = "restarted"
+	call(c, &restarted)
+	group := call(c, &kafka.StreamsGroupDescribeRequest{GroupIds: []string{c.name}}).Groups[0]
+	return fmt.Sprintf("%s, members after a return without it: %d", leaving, len(group.Members))
 }
 
 func rejoinWithoutTimeout(c *client) string {

@@ -28,7 +28,9 @@ type quote struct {
 	words string
 }
 
-var claims = slices.Concat(recordClaims, groupClaims, shareClaims, transactionClaims, securityClaims, clusterClaims, specialClaims)
+var claims = slices.Concat(
+	recordClaims, groupClaims, shareClaims, transactionClaims, securityClaims, clusterClaims, quorumClaims, specialClaims,
+)
 
 func (cl claim) check(t *testing.T, addr string) {
 	// A trial can also fail in a step before its outcome.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kenum"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -26,7 +27,7 @@ var transactionClaims = []claim{
 			{"ListTransactionsRequest.DurationFilter", "set StateFilters to Ongoing"},
 		},
 		run:  listByDuration,
-		want: "any state: [Empty Ongoing CompleteCommit], filtered: [Ongoing]",
+		want: "any state: [Empty Ongoing CompleteCommit], filtered: [Ongoing], open for an hour: []",
 	},
 	{
 		name: "SkippingMembershipTakesBothFields",
@@ -36,6 +37,14 @@ var transactionClaims = []claim{
 		},
 		run:  commitWithoutMembership,
 		want: "only -1: ILLEGAL_GENERATION, only an empty ID: UNKNOWN_MEMBER_ID, both: NONE",
+	},
+	{
+		name: "AllTopicsOmitFirstPendingOffset",
+		quotes: []quote{
+			{"OffsetFetchRequest.RequireStable", "If Topics is null, Kafka 4.4 omits a partition that has only pending offsets"},
+		},
+		run:  fetchFirstPendingOffset,
+		want: "null: NONE with 0 topics, listed: UNSTABLE_OFFSET_COMMIT",
 	},
 }
 
@@ -65,11 +74,12 @@ func listByDuration(c *client) string {
 
 	end := c.beginTransaction(c.newTopic())
 	listIn("Ongoing")
+	control := c.listedStates(time.Hour.Milliseconds())
 
 	end.Committed = true
 	call(c, end)
 	listIn("CompleteCommit")
-	return fmt.Sprintf("any state: %v, filtered: %v", anyState, filtered)
+	return fmt.Sprintf("any state: %v, filtered: %v, open for an hour: %v", anyState, filtered, control)
 }
 
 // listedStates returns the state of the client's transactional ID, if the filters select it.
@@ -91,14 +101,26 @@ func commitWithoutMembership(c *client) string {
 	producer := c.beginTransaction(tp)
 
 	commit := func(generation int32, memberID string) kerror.Code {
-		req := kafka.NewTxnOffsetCommitRequest()
-		req.TransactionalId, req.ProducerId, req.ProducerEpoch = c.name, producer.ProducerId, producer.ProducerEpoch
-		req.GroupId, req.GenerationIdOrMemberEpoch, req.MemberId = c.name, generation, memberID
-		entry := kwire.Add(&req.Topics)
-		entry.Name, entry.TopicId = tp.name, tp.id
-		kwire.Add(&entry.Partitions).CommittedOffset = 1
+		req := c.newTxnOffsetCommit(producer, tp, 1)
+		req.GenerationIdOrMemberEpoch, req.MemberId = generation, memberID
 		return finalCode(c, req)
 	}
 	return fmt.Sprintf("only -1: %v, only an empty ID: %v, both: %v",
 		commit(-1, member.MemberId), commit(member.GenerationId, ""), commit(-1, ""))
+}
+
+func fetchFirstPendingOffset(c *client) string {
+	tp := c.newTopic()
+	c.findCoordinator(kenum.CoordinatorTypeGroup)
+	call(c, c.newTxnOffsetCommit(c.beginTransaction(tp), tp, 1))
+
+	req, group := c.newOffsetFetch()
+	req.RequireStable, group.Topics = true, nil
+	all := send(c, req)
+
+	entry := kwire.Add(&group.Topics)
+	entry.Name, entry.TopicId, entry.PartitionIndexes = tp.name, tp.id, []int32{0}
+	listed := send(c, req)
+
+	return fmt.Sprintf("null: %v with %d topics, listed: %v", firstCode(all), len(all.Groups[0].Topics), firstCode(listed))
 }

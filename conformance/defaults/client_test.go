@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"os"
 	"testing"
 	"time"
@@ -48,6 +49,15 @@ func connect(t *testing.T, addr string, config kapi.Config) *client {
 	})
 	t.Cleanup(func() { c.conn.Close() })
 	return c
+}
+
+// unauthenticated returns a client that has sent nothing yet, so it knows no versions.
+func (c *client) unauthenticated() *client {
+	c.t.Helper()
+	conn, err := net.Dial("tcp", c.addr)
+	check(c.t, err)
+	c.t.Cleanup(func() { conn.Close() })
+	return &client{t: c.t, addr: c.addr, conn: &kapi.Conn{Conn: conn}, name: c.name}
 }
 
 // newest returns the newest version of req that both sides support.

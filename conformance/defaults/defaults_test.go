@@ -22,6 +22,7 @@ import (
 
 // settings enable ACLs, delegation tokens, which need SASL, automatic topic creation, prompt
 // retention and an early snapshot. Sessions and locks on shared records outlast a slow trial.
+// Topics inherit one setting from a key in another unit.
 const settings = `
 listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:SASL_PLAINTEXT,BROKER:PLAINTEXT
 sasl.enabled.mechanisms=PLAIN
@@ -32,6 +33,7 @@ delegation.token.secret.key=test
 auto.create.topics.enable=true
 log.initial.task.delay.ms=0
 log.retention.check.interval.ms=100
+log.roll.hours=1000
 metadata.log.max.snapshot.interval.ms=5000
 group.consumer.session.timeout.ms=600000
 group.consumer.max.session.timeout.ms=600000

@@ -25,6 +25,12 @@ var groupTrials = map[string]trial{
 
 	"OffsetCommitRequest.Topics.Partitions.CommittedOffset": {commitSearchResult, "offset -1", "offset 1"},
 
+	"OffsetFetchRequest.RequireStable": {
+		run:     fetchOffsetDuringTransaction,
+		harmful: "NONE, offset 7",
+		control: "UNSTABLE_OFFSET_COMMIT, offset -1",
+	},
+
 	"OffsetFetchRequest.Topics":                         omits(oldOffsetsOfAll),
 	"OffsetFetchRequest.Topics.PartitionIndexes":        omits(oldOffsetsOfTopic),
 	"OffsetFetchRequest.Groups.Topics":                  omits(offsetsOfAll),
@@ -151,6 +157,34 @@ func commitSearchResult(c *client, set bool) string {
 	}
 	c.commitOffset(tp, offset)
 	return fmt.Sprint("offset ", c.committed(tp))
+}
+
+// newTxnOffsetCommit returns a request that commits an offset of partition 0 in the
+// producer's transaction, from outside the group.
+func (c *client) newTxnOffsetCommit(producer *kafka.EndTxnRequest, tp topic, offset int64) *kafka.TxnOffsetCommitRequest {
+	req := kafka.NewTxnOffsetCommitRequest()
+	req.TransactionalId, req.ProducerId, req.ProducerEpoch = c.name, producer.ProducerId, producer.ProducerEpoch
+	req.GroupId = c.name
+	entry := kwire.Add(&req.Topics)
+	entry.Name, entry.TopicId = tp.name, tp.id
+	kwire.Add(&entry.Partitions).CommittedOffset = offset
+	return req
+}
+
+// fetchOffsetDuringTransaction leaves the transaction open, because the offset is pending for
+// too short a time after EndTxn to be seen in every run.
+func fetchOffsetDuringTransaction(c *client, set bool) string {
+	tp := c.newCommittedTopic()
+	call(c, c.newTxnOffsetCommit(c.beginTransaction(tp), tp, 8))
+
+	req, group := c.newOffsetFetch()
+	entry := kwire.Add(&group.Topics)
+	entry.Name, entry.TopicId, entry.PartitionIndexes = tp.name, tp.id, []int32{0}
+	if set {
+		req.RequireStable = true
+	}
+	p := send(c, req).Groups[0].Topics[0].Partitions[0]
+	return fmt.Sprintf("%v, offset %d", p.ErrorCode, p.CommittedOffset)
 }
 
 // joinAsOnlyMember joins a classic group, and returns the request that ends the rebalance.
