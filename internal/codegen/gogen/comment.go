@@ -299,7 +299,11 @@ func (b commentBlock) number() string {
 	return ""
 }
 
-func (b commentBlock) hasBullet() bool { return goMarker.MatchString(b.words[0]) && b.number() == "" }
+// hasBullet reports whether Go's dash can replace the marker. A plus stays as text, because it
+// may mean "added" or continue a sum, and a dash would say the opposite.
+func (b commentBlock) hasBullet() bool {
+	return goMarker.MatchString(b.words[0]) && b.number() == "" && b.words[0] != "+"
+}
 
 func (c *commentText) itemLines(marker string, words []string) []string {
 	lines := wrap(words, c.width()-len(marker), func(word string) bool {

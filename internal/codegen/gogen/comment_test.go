@@ -21,8 +21,13 @@ func TestCommentFormat(t *testing.T) {
 		},
 		{
 			name: "bullets",
-			in:   "States:\n- new\n*\tdone, or\ngiven up\n+ lost\n• old",
-			want: "States:\n  - new\n  - done, or given up\n  - lost\n  - old",
+			in:   "States:\n- new\n*\tdone, or\ngiven up\n• old",
+			want: "States:\n  - new\n  - done, or given up\n  - old",
+		},
+		{
+			name: "plus keeps its meaning",
+			in:   "Version 2:\n+ Owner\n- Legacy",
+			want: "Version 2:\n  - + Owner\n  - Legacy",
 		},
 		{
 			name: "numbers",
@@ -53,6 +58,11 @@ func TestCommentFormat(t *testing.T) {
 			name: "number that ends a sentence",
 			in:   "Same as version\n2. Nothing changes.",
 			want: "Same as version 2. Nothing changes.",
+		},
+		{
+			name: "marker counts toward the width",
+			in:   "- " + long + " a\n- b",
+			want: "  - " + long + "\n    a\n  - b",
 		},
 		{
 			name: "wrapping starts no item",

@@ -28,6 +28,8 @@ func (r *Report) notes() []string {
 		}
 
 		for _, paragraph := range r.noteCandidates(m) {
+			// On one line, the bullet that Go needs before a plus would read as a minus.
+			paragraph = strings.ReplaceAll(paragraph, "  - + ", " + ")
 			if words := strings.Fields(paragraph); namesVersion(words, gained) {
 				all.add(strings.Join(words, " "), m.Name)
 			}

@@ -52,6 +52,18 @@ func TestNotes(t *testing.T) {
 	}
 }
 
+func TestNotesKeepPlus(t *testing.T) {
+	from := commented(t, "Ping", "0", "", "")
+	to := commented(t, "Ping", "0-1", "", "Version 1:\n+ Owner\n- Legacy")
+
+	got := New("", from, to, upgrade.Compare(from, to)).notes()
+
+	want := []string{"PingRequest, PingResponse: Version 1: + Owner - Legacy"}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("notes differ (-want +got):\n%s", diff)
+	}
+}
+
 func TestNamesVersion(t *testing.T) {
 	for words, want := range map[string]bool{
 		"6 6. 6, 6: 6; v6 V6 (v6).":                   true,
