@@ -1,8 +1,6 @@
 package model
 
 import (
-	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/kgen-go/kgen/internal/schema"
@@ -13,26 +11,6 @@ import (
 func (m *messageSpec) comments() []string {
 	root := m.file.Root
 	return paragraphs(append(memberComments(root), root.EndComments))
-}
-
-var versionNote = regexp.MustCompile(`^Version \d+ `)
-
-// preamble returns the documentation above the opening brace of m. It starts at the first line
-// that begins with the name of m and a space, perhaps after "A" or "An", or like "Version 2 ".
-// Position alone cannot tell it from a license, which may touch the brace.
-func (m *messageSpec) preamble() []string {
-	name := m.name.value + " "
-	lines := paragraphs([][]schema.Comment{m.file.Root.Comments})
-
-	for i, line := range lines {
-		namesMessage := slices.ContainsFunc([]string{"", "A ", "An "}, func(article string) bool {
-			return strings.HasPrefix(line, article+name)
-		})
-		if namesMessage || versionNote.MatchString(line) {
-			return lines[i:]
-		}
-	}
-	return nil
 }
 
 // comments returns the comment lines on a common struct, and after the last field of any struct.

@@ -69,36 +69,6 @@ func TestCommentsOnOneLine(t *testing.T) {
 	}
 }
 
-func TestDocumentationAboveBrace(t *testing.T) {
-	tests := []struct {
-		name, above string
-		want        []string
-	}{
-		{"name", "// Item is work.\n//\n// It waits.", []string{"Item is work.", "", "It waits."}},
-		{"after A", "// A Item is work.", []string{"A Item is work."}},
-		{"after An", "// An Item is work.", []string{"An Item is work."}},
-		{"detached versions", "// Version 1 waits\n\n// Version 2 runs\n", []string{"Version 1 waits", "", "Version 2 runs"}},
-		{"block comment", "/**\r\n * Item is work.\r\n */", []string{"Item is work."}},
-		{"license and path above", "// Copyright 2026\n// Item.json\n// Item is work.", []string{"Item is work."}},
-		{"license below", "// Item is work.\n// Copyright 2026", []string{"Item is work.", "Copyright 2026"}},
-		{"version of a license", "// Some License,\n// Version 2.0 or\n// Version 3, June", nil},
-		{"other prose", "// Items wait.\n// The Item is work.", nil},
-	}
-	for _, test := range tests {
-		t.Run(test.name, func(t *testing.T) {
-			m := build(t, test.above+`
-{ "type": "data", "name": "Item", "validVersions": "0", "flexibleVersions": "none" }`).Messages[0]
-
-			if diff := cmp.Diff(test.want, m.Preamble); diff != "" {
-				t.Errorf("Preamble differs (-want +got):\n%s", diff)
-			}
-			if m.Comments != nil {
-				t.Errorf("Comments = %q, want none, because templates receive them", m.Comments)
-			}
-		})
-	}
-}
-
 func TestCommentsOfStructs(t *testing.T) {
 	m := build(t, `{ "type": "data", "name": "Job", "validVersions": "0", "flexibleVersions": "none",
   "fields": [

@@ -93,6 +93,32 @@ func TestRandomCommentsArriveWhole(t *testing.T) {
 	}
 }
 
+// Text above the brace needs no name of the message, and still means nothing to Go's tools.
+func TestTextAboveBraceIsInert(t *testing.T) {
+	const text = `//go:build ignore
+// +build ignore
+//go:generate false
+// Deprecated: use Task.
+//
+// Deprecated:
+// use Step.
+//
+// +build
+//
+// export Job
+{ "type": "data", "name": "Job", "validVersions": "0", "flexibleVersions": "none", "fields": [] }`
+
+	files := generate(t, buildSet(t, &txtar.Archive{Files: []txtar.File{{Name: "Job.json", Data: []byte(text)}}}), "")
+	file := files[slices.IndexFunc(files, func(f File) bool { return f.Name == "job.go" })]
+
+	checkUntouchedByTools(t, file)
+	_, got, _ := strings.Cut(docComments(t, file)["Job"], "\n\n")
+	want := "Deprecated - use Task.\n\nDeprecated - use Step.\n\n\"+build\"\n\nexport Job\n"
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("comment differs (-want +got):\n%s", diff)
+	}
+}
+
 const linkDefinition = "[link]: https://example.com"
 
 // randomComment returns comment lines that mix distinct words with all that Go's tools interpret.
