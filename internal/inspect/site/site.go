@@ -232,7 +232,7 @@ func (s *subject) entry() entry {
 	if len(s.messages) > 1 {
 		e.Kind = "API"
 	}
-	e.About = firstSentence(m.Comments)
+	e.About = firstSentence(documentation(m))
 
 	words := map[string]bool{}
 	for _, m := range s.messages {
@@ -259,6 +259,15 @@ func fieldNames(m *model.Message) []string {
 		}
 	}
 	return names
+}
+
+// documentation returns the comments above the brace of m and between its keys.
+// Empty lines separate paragraphs.
+func documentation(m *model.Message) []string {
+	if len(m.Preamble) > 0 && len(m.Comments) > 0 {
+		return slices.Concat(m.Preamble, []string{""}, m.Comments)
+	}
+	return slices.Concat(m.Preamble, m.Comments)
 }
 
 // firstSentence returns the first sentence of a message's comments.
