@@ -1,0 +1,87 @@
+package gogen
+
+import "github.com/kgen-go/kgen/internal/model"
+
+// This file plans the method dropInput, which a message calls before it decodes. For the
+// partitions of a ProduceRequest, it is:
+//
+//	func (m *ProduceRequestPartitionProduceData) dropInput() {
+//		m.Records = nil
+//		codec.DropTags(&m.UnknownTags)
+//	}
+//
+// The topics and the body call it for each of their elements. Decoding overwrites only the elements
+// that the new input has. The others stay in memory, in the spare capacity of an array or in the
+// chunk of a slab, and each could keep a different input alive.
+//
+// One pass before decoding covers every way to lose an element: its array may shrink, outgrow its
+// capacity, become null, or be missing from the version or the tag section. Each struct has its own
+// method, instead of nested loops in Decode, because exponentially many paths can lead to a common struct.
+
+// A drop is the statement of dropInput for one field.
+type drop struct {
+	X string // the field, as a Go expression
+	// Kind selects the Go source. It is one of:
+	//
+	//	bytes    bytes or records
+	//	list     an array of bytes
+	//	array    an array of structs
+	//	pointer  a pointer to a struct
+	//	struct   a struct
+	//	tags     unknown tags
+	Kind string
+}
+
+// drops plans the method dropInput of s. It returns nil if s has no such method.
+func (g *messageGen) drops(s *model.Struct) []drop {
+	if !g.decodes || !g.keepsInput[s] {
+		return nil
+	}
+	if g.opts.hasOverrides() {
+		return nil // an override may omit the method but not its call, or give a field another type
+	}
+
+	var drops []drop
+	for _, f := range liveFields(s) {
+		if g.isRepeatedBytes(s, f) || g.keepsInput[f.Type.Inner()] {
+			drops = append(drops, drop{X: "m." + fieldName(f.Name), Kind: dropKind(f)})
+		}
+	}
+
+	// Unknown tags alias the input too, but are too rare to give every struct the method.
+	if g.repeated[s] && isFlexible(g.m) {
+		drops = append(drops, drop{X: "m.UnknownTags", Kind: "tags"})
+	}
+	return drops
+}
+
+func dropKind(f *model.Field) string {
+	switch {
+	case isStructArray(f):
+		return "array"
+	case f.Type.Kind == model.Array:
+		return "list"
+	case isPointer(f):
+		return "pointer"
+	case f.Type.Kind == model.StructKind:
+		return "struct"
+	}
+	return "bytes"
+}
+
+// structsWithRepeatedBytes returns the structs that hold repeated bytes, directly or in a nested struct.
+func (g *messageGen) structsWithRepeatedBytes() structSet {
+	anyField := func(*model.Field) bool { return true }
+	return g.structsWith(g.isRepeatedBytes, anyField)
+}
+
+// isRepeatedBytes reports whether the field f of s holds bytes or records that are inside an array.
+func (g *messageGen) isRepeatedBytes(s *model.Struct, f *model.Field) bool {
+	switch f.Type.Kind {
+	case model.Bytes, model.Records:
+		return g.repeated[s]
+	case model.Array:
+		return f.Type.Elem.Kind == model.Bytes
+	}
+	return false
+}
