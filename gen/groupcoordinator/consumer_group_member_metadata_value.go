@@ -182,6 +182,7 @@ func (m *ConsumerGroupMemberMetadataValue) DecodeWith(src []byte, version int16,
 	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupMemberMetadataValueInfo, version, m == nil)
 	}
+	m.dropInput()
 	var d codec.Decoder
 	d.Begin(src, flags)
 	var slabs consumerGroupMemberMetadataValueSlabs
@@ -318,6 +319,13 @@ func (m *ConsumerGroupMemberMetadataValue) decodeTags(d *codec.Decoder, b []byte
 	return t.End(d)
 }
 
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *ConsumerGroupMemberMetadataValue) dropInput() {
+	if m.ClassicMemberMetadata != nil {
+		m.ClassicMemberMetadata.dropInput()
+	}
+}
+
 // isDefault reports whether all fields have their defaults.
 func (m *ConsumerGroupMemberMetadataValueClassicMemberMetadata) isDefault() bool {
 	return m.SessionTimeoutMs == 0 &&
@@ -363,4 +371,17 @@ func (m *ConsumerGroupMemberMetadataValueClassicMemberMetadata) decode(d *codec.
 	}
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *ConsumerGroupMemberMetadataValueClassicMemberMetadata) dropInput() {
+	for j, list := 0, m.SupportedProtocols; j < len(list); j++ {
+		list[j].dropInput()
+	}
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *ConsumerGroupMemberMetadataValueClassicProtocol) dropInput() {
+	m.Metadata = nil
+	codec.DropTags(&m.UnknownTags)
 }

@@ -188,6 +188,7 @@ func (m *GroupMetadataValue) DecodeWith(src []byte, version int16, flags kwire.D
 	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&groupMetadataValueInfo, version, m == nil)
 	}
+	m.dropInput()
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
@@ -371,4 +372,18 @@ func (m *GroupMetadataValue) decode(d *codec.Decoder, b []byte, i int, version i
 	}
 
 	return d.Tags(b, i, form, &m.UnknownTags)
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *GroupMetadataValue) dropInput() {
+	for j, list := 0, m.Members; j < len(list); j++ {
+		list[j].dropInput()
+	}
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *GroupMetadataValueMemberMetadata) dropInput() {
+	m.Subscription = nil
+	m.Assignment = nil
+	codec.DropTags(&m.UnknownTags)
 }

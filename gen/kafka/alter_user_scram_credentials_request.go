@@ -149,6 +149,7 @@ func (m *AlterUserScramCredentialsRequest) DecodeWith(src []byte, version int16,
 	if m == nil || version != 0 {
 		return codec.Unsupported(&alterUserScramCredentialsRequestInfo, version, m == nil)
 	}
+	m.dropInput()
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
@@ -268,4 +269,18 @@ func (m *AlterUserScramCredentialsRequest) decode(d *codec.Decoder, b []byte, i 
 	}
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *AlterUserScramCredentialsRequest) dropInput() {
+	for j, list := 0, m.Upsertions; j < len(list); j++ {
+		list[j].dropInput()
+	}
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *AlterUserScramCredentialsRequestScramCredentialUpsertion) dropInput() {
+	m.Salt = nil
+	m.SaltedPassword = nil
+	codec.DropTags(&m.UnknownTags)
 }

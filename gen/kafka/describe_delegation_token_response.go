@@ -175,6 +175,7 @@ func (m *DescribeDelegationTokenResponse) DecodeWith(src []byte, version int16, 
 	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&describeDelegationTokenResponseInfo, version, m == nil)
 	}
+	m.dropInput()
 	var d codec.Decoder
 	d.Begin(src, flags)
 	var slabs describeDelegationTokenResponseSlabs
@@ -274,6 +275,13 @@ func (m *DescribeDelegationTokenResponse) decode(d *codec.Decoder, b []byte, i i
 
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	return d.Tags(b, i, form, &m.UnknownTags)
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *DescribeDelegationTokenResponse) dropInput() {
+	for j, list := 0, m.Tokens; j < len(list); j++ {
+		list[j].dropInput()
+	}
 }
 
 // encodeClassic is for versions before 2.
@@ -441,4 +449,10 @@ func (m *DescribeDelegationTokenResponseDescribedDelegationToken) decodeFlexible
 	}
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *DescribeDelegationTokenResponseDescribedDelegationToken) dropInput() {
+	m.Hmac = nil
+	codec.DropTags(&m.UnknownTags)
 }

@@ -199,6 +199,7 @@ func (m *DescribeGroupsResponse) DecodeWith(src []byte, version int16, flags kwi
 	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&describeGroupsResponseInfo, version, m == nil)
 	}
+	m.dropInput()
 	var d codec.Decoder
 	d.Begin(src, flags)
 	var slabs describeGroupsResponseSlabs
@@ -304,6 +305,13 @@ func (m *DescribeGroupsResponse) decode(d *codec.Decoder, b []byte, i int, versi
 	}
 
 	return d.Tags(b, i, form, &m.UnknownTags)
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *DescribeGroupsResponse) dropInput() {
+	for j, list := 0, m.Groups; j < len(list); j++ {
+		list[j].dropInput()
+	}
 }
 
 // encodeClassic is for versions before 5.
@@ -485,4 +493,19 @@ func (m *DescribeGroupsResponseDescribedGroup) decodeFlexible(d *codec.Decoder, 
 	i += 4
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *DescribeGroupsResponseDescribedGroup) dropInput() {
+	for j, list := 0, m.Members; j < len(list); j++ {
+		list[j].dropInput()
+	}
+	codec.DropTags(&m.UnknownTags)
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *DescribeGroupsResponseDescribedGroupMember) dropInput() {
+	m.MemberMetadata = nil
+	m.MemberAssignment = nil
+	codec.DropTags(&m.UnknownTags)
 }

@@ -395,6 +395,7 @@ func (m *FetchResponse) DecodeWith(src []byte, version int16, flags kwire.Decode
 	if m == nil || version < 4 || version > 18 {
 		return codec.Unsupported(&fetchResponseInfo, version, m == nil)
 	}
+	m.dropInput()
 	var d codec.Decoder
 	d.Begin(src, flags)
 	var slabs fetchResponseSlabs
@@ -709,6 +710,13 @@ func (m *FetchResponse) decodeTags(d *codec.Decoder, b []byte, i int, version in
 	return t.End(d)
 }
 
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *FetchResponse) dropInput() {
+	for j, list := 0, m.Responses; j < len(list); j++ {
+		list[j].dropInput()
+	}
+}
+
 // encodeClassic is for versions before 12.
 func (m *FetchResponseFetchableTopicResponse) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Topic), "Topic"), m.Topic...)
@@ -803,6 +811,14 @@ func (m *FetchResponseFetchableTopicResponse) decodeFlexible(d *codec.Decoder, b
 	}
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *FetchResponseFetchableTopicResponse) dropInput() {
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		list[j].dropInput()
+	}
+	codec.DropTags(&m.UnknownTags)
 }
 
 // encodeClassic is for versions before 12.
@@ -1096,6 +1112,12 @@ func (m *FetchResponsePartitionData) decodeTags(d *codec.Decoder, b []byte, i in
 		m.SnapshotId = nil
 	}
 	return t.End(d)
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *FetchResponsePartitionData) dropInput() {
+	m.Records = nil
+	codec.DropTags(&m.UnknownTags)
 }
 
 // isDefault reports whether all fields have their defaults.

@@ -227,6 +227,7 @@ func (m *FetchSnapshotResponse) DecodeWith(src []byte, version int16, flags kwir
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&fetchSnapshotResponseInfo, version, m == nil)
 	}
+	m.dropInput()
 	var d codec.Decoder
 	d.Begin(src, flags)
 	var slabs fetchSnapshotResponseSlabs
@@ -418,6 +419,13 @@ func (m *FetchSnapshotResponse) decodeTags(d *codec.Decoder, b []byte, i int, ve
 	return t.End(d)
 }
 
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *FetchSnapshotResponse) dropInput() {
+	for j, list := 0, m.Topics; j < len(list); j++ {
+		list[j].dropInput()
+	}
+}
+
 func (m *FetchSnapshotResponseTopicSnapshot) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 
@@ -452,6 +460,14 @@ func (m *FetchSnapshotResponseTopicSnapshot) decode(d *codec.Decoder, b []byte, 
 	}
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *FetchSnapshotResponseTopicSnapshot) dropInput() {
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		list[j].dropInput()
+	}
+	codec.DropTags(&m.UnknownTags)
 }
 
 func (m *FetchSnapshotResponsePartitionSnapshot) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -550,6 +566,12 @@ func (m *FetchSnapshotResponsePartitionSnapshot) decodeTags(d *codec.Decoder, b 
 		m.CurrentLeader = nil
 	}
 	return t.End(d)
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *FetchSnapshotResponsePartitionSnapshot) dropInput() {
+	m.UnalignedRecords = nil
+	codec.DropTags(&m.UnknownTags)
 }
 
 func (m *FetchSnapshotResponseSnapshotId) encode(e *codec.Encoder, b []byte, version int16) []byte {

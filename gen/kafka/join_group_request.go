@@ -189,6 +189,7 @@ func (m *JoinGroupRequest) DecodeWith(src []byte, version int16, flags kwire.Dec
 	if m == nil || version < 0 || version > 9 {
 		return codec.Unsupported(&joinGroupRequestInfo, version, m == nil)
 	}
+	m.dropInput()
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
@@ -327,4 +328,17 @@ func (m *JoinGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int
 		m.Reason = kwire.NullString{}
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *JoinGroupRequest) dropInput() {
+	for j, list := 0, m.Protocols; j < len(list); j++ {
+		list[j].dropInput()
+	}
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *JoinGroupRequestProtocol) dropInput() {
+	m.Metadata = nil
+	codec.DropTags(&m.UnknownTags)
 }

@@ -186,6 +186,7 @@ func (m *JoinGroupResponse) DecodeWith(src []byte, version int16, flags kwire.De
 	if m == nil || version < 0 || version > 9 {
 		return codec.Unsupported(&joinGroupResponseInfo, version, m == nil)
 	}
+	m.dropInput()
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
@@ -351,4 +352,17 @@ func (m *JoinGroupResponse) decode(d *codec.Decoder, b []byte, i int, version in
 	}
 
 	return d.Tags(b, i, form, &m.UnknownTags)
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *JoinGroupResponse) dropInput() {
+	for j, list := 0, m.Members; j < len(list); j++ {
+		list[j].dropInput()
+	}
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *JoinGroupResponseMember) dropInput() {
+	m.Metadata = nil
+	codec.DropTags(&m.UnknownTags)
 }

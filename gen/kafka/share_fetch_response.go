@@ -276,6 +276,7 @@ func (m *ShareFetchResponse) DecodeWith(src []byte, version int16, flags kwire.D
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&shareFetchResponseInfo, version, m == nil)
 	}
+	m.dropInput()
 	var d codec.Decoder
 	d.Begin(src, flags)
 	var slabs shareFetchResponseSlabs
@@ -427,6 +428,13 @@ func (m *ShareFetchResponse) decode(d *codec.Decoder, b []byte, i int, version i
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *ShareFetchResponse) dropInput() {
+	for j, list := 0, m.Responses; j < len(list); j++ {
+		list[j].dropInput()
+	}
+}
+
 func (m *ShareFetchResponseShareFetchableTopicResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(b, m.TopicId[:]...)
 
@@ -462,6 +470,14 @@ func (m *ShareFetchResponseShareFetchableTopicResponse) decode(d *codec.Decoder,
 	}
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *ShareFetchResponseShareFetchableTopicResponse) dropInput() {
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		list[j].dropInput()
+	}
+	codec.DropTags(&m.UnknownTags)
 }
 
 func (m *ShareFetchResponsePartitionData) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -548,6 +564,12 @@ func (m *ShareFetchResponsePartitionData) decode(d *codec.Decoder, b []byte, i i
 	}
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *ShareFetchResponsePartitionData) dropInput() {
+	m.Records = nil
+	codec.DropTags(&m.UnknownTags)
 }
 
 func (m *ShareFetchResponseLeaderIdAndEpoch) encode(e *codec.Encoder, b []byte, version int16) []byte {

@@ -149,6 +149,7 @@ func (m *SyncGroupRequest) DecodeWith(src []byte, version int16, flags kwire.Dec
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&syncGroupRequestInfo, version, m == nil)
 	}
+	m.dropInput()
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)
@@ -277,4 +278,17 @@ func (m *SyncGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int
 	}
 
 	return d.Tags(b, i, form, &m.UnknownTags)
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *SyncGroupRequest) dropInput() {
+	for j, list := 0, m.Assignments; j < len(list); j++ {
+		list[j].dropInput()
+	}
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *SyncGroupRequestAssignment) dropInput() {
+	m.Assignment = nil
+	codec.DropTags(&m.UnknownTags)
 }

@@ -272,6 +272,7 @@ func (m *SubscriptionInfoData) DecodeWith(src []byte, version int16, flags kwire
 	if m == nil || version < 1 || version > 11 {
 		return codec.Unsupported(&subscriptionInfoDataInfo, version, m == nil)
 	}
+	m.dropInput()
 	var d codec.Decoder
 	d.Begin(src, flags)
 	var slabs subscriptionInfoDataSlabs
@@ -515,6 +516,13 @@ func (m *SubscriptionInfoData) decode(d *codec.Decoder, b []byte, i int, version
 	return i
 }
 
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *SubscriptionInfoData) dropInput() {
+	for j, list := 0, m.ClientTags; j < len(list); j++ {
+		list[j].dropInput()
+	}
+}
+
 func (m *SubscriptionInfoDataTaskId) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 8)
 	p := b[len(b)-8:]
@@ -618,4 +626,10 @@ func (m *SubscriptionInfoDataTaskOffsetSum) decode(d *codec.Decoder, b []byte, i
 	}
 
 	return i
+}
+
+// dropInput releases the last input, which unused elements would keep alive.
+func (m *SubscriptionInfoDataClientTag) dropInput() {
+	m.Key = nil
+	m.Value = nil
 }
