@@ -65,15 +65,17 @@ func fetchRedirect() *kafka.FetchResponse {
 	return m
 }
 
-func produce(size int) *kafka.ProduceRequest {
+// produce returns a topic for each element of sizes, with that many partitions.
+// Each partition has a batch of batchSize bytes.
+func produce(sizes []int, batchSize int) *kafka.ProduceRequest {
 	m := kafka.NewProduceRequest()
 	m.Acks, m.TimeoutMs = -1, 30000
-	for i := range 10 {
+	for i, size := range sizes {
 		topic := kafka.ProduceRequestTopicProduceData{Name: topicName(i)}
-		for j := range partitions {
+		for j := range size {
 			topic.PartitionData = append(topic.PartitionData, kafka.ProduceRequestPartitionProduceData{
 				Index:   int32(j),
-				Records: batch(size),
+				Records: batch(batchSize),
 			})
 		}
 		m.TopicData = append(m.TopicData, topic)

@@ -5,11 +5,12 @@ import "slices"
 // Uneven builds workloads whose topics differ in size. Generated code estimates the memory for
 // all partitions from the size of one topic, which is exact only for the shapes of [Each].
 func Uneven(yield func(Workload) bool) {
+	skewed := []int{50, 1, 1, 1, 1, 1, 1, 1, 1, 1}
 	shapes := []struct {
 		name  string
 		sizes []int
 	}{
-		{"skewed-10", []int{50, 1, 1, 1, 1, 1, 1, 1, 1, 1}},
+		{"skewed-10", skewed},
 		{"mixed-200", mixedSizes(200)},
 	}
 
@@ -21,6 +22,9 @@ func Uneven(yield func(Workload) bool) {
 			return
 		}
 	}
+
+	// The estimate is limited by the rest of the input, but that limit has no effect if records follow.
+	yield(of("produce-skewed-10", produce(skewed, 1<<10), 9, 8))
 }
 
 // evenSizes returns the same number of partitions for each topic.
