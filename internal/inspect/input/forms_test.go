@@ -87,12 +87,12 @@ var printers = map[string]func(b []byte) string{
 		return fmt.Sprintf("unsigned char s_bin[] = {\n  %s\n};\nunsigned int s_bin_len = %d;\n",
 			joined(b, ", ", printf("0x%02x")), len(b))
 	},
-	"od -tx1 on macOS": func(b []byte) string {
-		return strings.ReplaceAll(rows(b, "%07o  ", "", "%07o\n"), " ", "  ")
-	},
-	"od -tx1z": func(b []byte) string { return borderedRows(b) },
-	"bars":     func(b []byte) string { return rows(b, "%04x | ", " | ", "") },
-	"UTF-16":   func(b []byte) string { return inUTF16(hex.Dump(b)) },
+	"BSD od -tx1":     func(b []byte) string { return wideRows(b, "%07o") },
+	"BSD od -Ad -tx1": func(b []byte) string { return wideRows(b, "%07d") },
+	"BSD od -Ax -tx1": func(b []byte) string { return wideRows(b, "%07x") },
+	"od -tx1z":        func(b []byte) string { return borderedRows(b) },
+	"bars":            func(b []byte) string { return rows(b, "%04x | ", " | ", "") },
+	"UTF-16":          func(b []byte) string { return inUTF16(hex.Dump(b)) },
 }
 
 // quoted returns a string literal in which bytes that are not printable are
@@ -128,6 +128,17 @@ func borderedRows(b []byte) string {
 		fmt.Fprintf(&text, "%07o %-47s  >%s<\n", at, fmt.Sprintf("% x", row), printable(row))
 	}
 	fmt.Fprintf(&text, "%07o\n", len(b))
+	return text.String()
+}
+
+// wideRows returns the dump of od on macOS and BSD, which pads the last row with spaces.
+func wideRows(b []byte, offset string) string {
+	var text strings.Builder
+	for at := 0; at < len(b); at += 16 {
+		row := b[at:min(at+16, len(b))]
+		fmt.Fprintf(&text, offset+"  %-64s\n", at, joined(row, "", printf("  %02x")))
+	}
+	fmt.Fprintf(&text, offset+"\n", len(b))
 	return text.String()
 }
 
@@ -206,6 +217,45 @@ func TestForms(t *testing.T) {
 				if err != nil || !bytes.Equal(got, b) {
 					t.Fatalf("parsing %s\nreturned %x, error %v, want %x", text, got, err, b)
 				}
+			}
+		})
+	}
+}
+
+// TestBSDDumps has the output of Apple's od -tx1 in the cases that random bytes do not reach.
+func TestBSDDumps(t *testing.T) {
+	const (
+		zeros = "    00  00  00  00  00  00  00  00  00  00  00  00  00  00  00  00\n"
+		start = "0000000    61  62  ff  00  00  00  00  00  00  00  00  00  00  00  00  00\n"
+	)
+	padded := func(row string) string { return fmt.Sprintf("%-73s\n", row) }
+	tests := map[string]struct {
+		text string
+		want string
+	}{
+		"one byte": {
+			text: padded("0000000    61") + "0000001\n",
+			want: "a",
+		},
+		"last line not copied": {
+			text: padded("0000000    61  62"),
+			want: "ab",
+		},
+		"asterisk before the last row": {
+			text: start + "0000020" + zeros + "*\n" + padded("0000100    00  61") + "0000102\n",
+			want: "ab\xff" + strings.Repeat("\x00", 62) + "a",
+		},
+		"asterisk before the last line": {
+			text: start + "0000020" + zeros + "*\n0000100\n",
+			want: "ab\xff" + strings.Repeat("\x00", 61),
+		},
+	}
+
+	for name, test := range tests {
+		t.Run(name, func(t *testing.T) {
+			got, err := input.Read([]byte(test.text), input.Auto)
+			if err != nil || string(got) != test.want {
+				t.Errorf("parsing\n%sreturned %x, error %v, want %x", test.text, got, err, test.want)
 			}
 		})
 	}
