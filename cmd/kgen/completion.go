@@ -13,11 +13,17 @@ var completionCommand = base.Command{
 	Short: "print a shell completion script",
 	Long: `Completion prints a script that lets a shell complete commands, flags, their values,
 and the names of APIs and messages. To load it in every new shell, add one of these
-lines to its configuration:
+lines to its configuration. For bash, in ~/.bashrc:
 
-	eval "$(kgen completion bash)"      ~/.bashrc
-	source <(kgen completion zsh)       ~/.zshrc, after compinit
-	kgen completion fish | source       ~/.config/fish/config.fish
+	eval "$(kgen completion bash)"
+
+For zsh, in ~/.zshrc after compinit:
+
+	source <(kgen completion zsh)
+
+For fish, in ~/.config/fish/config.fish:
+
+	kgen completion fish | source
 `,
 	Options: func() base.Options { return &completionOptions{} },
 }
@@ -30,9 +36,11 @@ type completionOptions struct {
 // completionScripts has the script for each shell. They call "kgen __complete
 // SHELL WORDS", with the words after kgen up to the one to complete. It prints one
 // candidate per line. If there are none, the shell completes file names.
+//
+// The script for bash copies the words before it sets IFS, or bash 3.2, which macOS has, would join them.
 var completionScripts = map[string]string{
 	"bash": `_kgen() {
-	local words=("${COMP_WORDS[@]:1:COMP_CWORD}") # bash 3.2 would join them after IFS has changed
+	local words=("${COMP_WORDS[@]:1:COMP_CWORD}")
 	local IFS=$'\n'
 	COMPREPLY=($("${COMP_WORDS[0]}" __complete bash "${words[@]}" 2>/dev/null))
 }
