@@ -1,5 +1,5 @@
 // Package cmdline splits and joins the words of a go:generate directive, or of the flags that a
-// generated package records.
+// generated package records. It also quotes words for a shell.
 package cmdline
 
 import (
