@@ -55,14 +55,17 @@ type ApiVersionsRequest struct {
 
 	// ID of the cluster that the client believes it is connecting to, checked
 	// by brokers together with NodeId (KIP-1242); null when not known. Setting
-	// only one of the two fails with INVALID_REQUEST.
+	// only one of the two fails with INVALID_REQUEST. Kafka 4.4 does not
+	// compare the two with its own IDs before SASL authentication, so repeat
+	// the request afterward.
 	//
 	// Versions 5+ (silently omitted in others), can be null, default null.
 	ClusterId kwire.NullString
 
 	// Node ID that the client believes it is connecting to, checked by brokers
 	// together with ClusterId (KIP-1242); -1 when not known, and then ClusterId
-	// must be null.
+	// must be null. Kafka 4.4 does not compare the two with its own IDs before
+	// SASL authentication, so repeat the request afterward.
 	//
 	// Versions 5+ (silently omitted in others), default -1.
 	NodeId int32

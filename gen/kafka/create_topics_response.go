@@ -130,7 +130,10 @@ type CreateTopicsResponseCreatableTopicConfigs struct {
 	// Versions 5+.
 	Name string
 
-	// Current value as text; null when it is sensitive or unset.
+	// Current value as text; null when it is sensitive or unset. Unless the
+	// topic overrides the setting, Kafka 4.4 reports the active controller's
+	// value, although the brokers may use another; DescribeConfigs returns a
+	// broker's.
 	//
 	// Versions 5+, can be null, default "".
 	Value kwire.NullString
@@ -142,7 +145,8 @@ type CreateTopicsResponseCreatableTopicConfigs struct {
 
 	// Where the value comes from: 1 topic, 2 dynamic broker, 3 dynamic default
 	// of all brokers, 4 broker's file, 5 built-in default; 0 and -1 are
-	// unknown.
+	// unknown. In Kafka 4.4, 2 and 4 refer to the active controller, not to the
+	// topic's brokers.
 	//
 	// Versions 5+ (silently omitted in others), default -1, see
 	// kenum.ConfigSource for named values.

@@ -108,7 +108,9 @@ type DescribeConfigsResponseResourceResult struct {
 
 	// Where the value comes from: 1 topic, 2 dynamic broker, 3 dynamic default
 	// of all brokers, 4 broker's file, 5 built-in default, 6 broker logger, 7
-	// client metrics, 8 group; 0 and -1 are unknown.
+	// client metrics, 8 group; 0 and -1 are unknown. Kafka 4.4 also reports 5
+	// if a topic inherits the value from a key in another unit, such as
+	// log.retention.hours or log.roll.hours in the broker's file.
 	//
 	// Default -1, see kenum.ConfigSource for named values.
 	ConfigSource int8
@@ -117,7 +119,10 @@ type DescribeConfigsResponseResourceResult struct {
 	IsSensitive bool
 
 	// Places that have a value for this setting, highest priority first
-	// (KIP-226); empty unless IncludeSynonyms was set.
+	// (KIP-226); empty unless IncludeSynonyms was set. For a topic, Kafka 4.4
+	// omits a key in another unit, such as log.retention.hours, unless the
+	// broker also has a value in milliseconds, so the list can be empty
+	// although the value is not the default.
 	Synonyms []DescribeConfigsResponseSynonym
 
 	// Data type of the value: 1 boolean, 2 string, 3 int, 4 short, 5 long, 6

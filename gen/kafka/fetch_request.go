@@ -223,7 +223,8 @@ type FetchRequestPartition struct {
 	Partition int32
 
 	// Leader epoch that the client has for the partition, compared with the
-	// broker's (KIP-320); -1 skips the check.
+	// broker's (KIP-320); -1 skips the check. For the metadata log, a Kafka 4.4
+	// controller rejects -1 with INVALID_REQUEST.
 	//
 	// Versions 9+ (silently omitted in others), default -1.
 	CurrentLeaderEpoch int32
@@ -234,7 +235,8 @@ type FetchRequestPartition struct {
 
 	// Leader epoch of the record before FetchOffset, with which the leader
 	// checks whether the logs have diverged (KIP-595); -1 when there is no such
-	// record, or to skip the check.
+	// record, or to skip the check. For the metadata log, a Kafka 4.4
+	// controller rejects -1 with INVALID_REQUEST, so send 0 at offset 0.
 	//
 	// Versions 12+, default -1.
 	LastFetchedEpoch int32

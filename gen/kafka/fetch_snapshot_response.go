@@ -75,7 +75,9 @@ type FetchSnapshotResponsePartitionSnapshot struct {
 	Index int32
 
 	// Error code for this partition, SNAPSHOT_NOT_FOUND when the snapshot no
-	// longer exists or POSITION_OUT_OF_RANGE; 0 means success.
+	// longer exists or POSITION_OUT_OF_RANGE; 0 means success. Instead of such
+	// an error, Kafka 4.4 sends UNKNOWN_SERVER_ERROR for the whole request,
+	// with no topics.
 	ErrorCode kerror.Code
 
 	// Snapshot that contains the piece.

@@ -62,7 +62,13 @@ type OffsetFetchRequest struct {
 	Groups []OffsetFetchRequestGroup
 
 	// True to get UNSTABLE_OFFSET_COMMIT for a partition while a transaction
-	// with offsets for it is open, instead of the older offset (KIP-447).
+	// has pending offsets for it, instead of the older offset (KIP-447). They
+	// can still be pending shortly after EndTxn has succeeded. If Topics is
+	// null, Kafka 4.4 omits a partition that has only pending offsets.
+	//
+	// With the default, false, a program that resumes from the result can
+	// silently process records twice. Set it to true if the group commits
+	// offsets in transactions.
 	//
 	// Versions 7+.
 	RequireStable bool
