@@ -95,9 +95,9 @@ func TestRandomCommentsArriveWhole(t *testing.T) {
 
 // Text above the brace needs no name of the message, and still means nothing to Go's tools.
 func TestTextAboveBraceIsInert(t *testing.T) {
-	const text = `//go:build ignore
+	const generateLine = "//go:generate false\n" // at the start of a line here, go generate would run it
+	const text = generateLine + `//go:build ignore
 // +build ignore
-//go:generate false
 // Deprecated: use Task.
 //
 // Deprecated:
