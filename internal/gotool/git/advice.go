@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/internal/gotool/ospath"
+	"github.com/kgen-go/kgen/internal/text/cmdline"
 )
 
 var (
@@ -33,15 +34,15 @@ func (r *Repository) fetchAdvice(revision string) string {
 	case notARef.MatchString(revision):
 		return advice + git + " fetch --unshallow"
 	case isRemote:
-		return advice + fetch + shellQuote(branch+":refs/remotes/"+revision)
+		return advice + fetch + cmdline.ForShell(branch+":refs/remotes/"+revision)
 	}
-	return advice + fetch + shellQuote(branch+":"+branch) + "\nor, if it is a tag," + fetch + "tag " + shellQuote(revision)
+	return advice + fetch + cmdline.ForShell(branch+":"+branch) + "\nor, if it is a tag," + fetch + "tag " + cmdline.ForShell(revision)
 }
 
 // shellCommand returns the start of a command line that runs git in r. A path in it is
 // absolute, because under go generate the user's shell is in another directory than kgen.
 func (r *Repository) shellCommand() string {
-	quotePath := func(path string) string { return shellQuote(filepath.ToSlash(ospath.Real(path))) }
+	quotePath := func(path string) string { return cmdline.ForShell(filepath.ToSlash(ospath.Real(path))) }
 	switch {
 	case r.gitDir != "":
 		return "git --git-dir " + quotePath(r.gitDir)
@@ -49,15 +50,4 @@ func (r *Repository) shellCommand() string {
 		return "git -C " + quotePath(r.dir)
 	}
 	return "git"
-}
-
-var plainWord = regexp.MustCompile(`^[\w./:+-]+$`)
-
-// shellQuote returns word in a form that a Unix shell reads literally. Double quotes
-// would not do: $ is special within them, and so is ! in an interactive shell.
-func shellQuote(word string) string {
-	if plainWord.MatchString(word) {
-		return word
-	}
-	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"github.com/kgen-go/kgen/internal/testing/gitrepo"
 )
 
 // Only an interactive shell expands an exclamation mark.
@@ -82,8 +84,7 @@ func newOrigin(t *testing.T, ref string) (dir, first string) {
 	if _, err := exec.LookPath("git"); err != nil {
 		t.Skip("needs git")
 	}
-	t.Setenv("GIT_CONFIG_GLOBAL", os.DevNull) // it may sign commits or run hooks
-	t.Setenv("GIT_CONFIG_NOSYSTEM", "1")
+	gitrepo.Isolate(t)
 
 	dir = t.TempDir()
 	mustRun(t, dir, "init", "--quiet")
@@ -97,7 +98,7 @@ func newOrigin(t *testing.T, ref string) (dir, first string) {
 
 func mustRun(t *testing.T, dir string, args ...string) string {
 	t.Helper()
-	out, err := At(dir).Run(append([]string{"-c", "user.name=a", "-c", "user.email=a@b"}, args...)...)
+	out, err := At(dir).Run(args...)
 	if err != nil {
 		t.Fatalf("git %q: %v", args, err)
 	}
