@@ -21,10 +21,15 @@ var LayoutCommand = base.Command{
 versions, an encoded example with every byte explained, and the schema. NAME is an
 API name, a message name or an API key.
 
-	kgen layout DeleteRecords                    request and response
-	kgen layout 12                               the API with this key, Heartbeat
-	kgen layout -version 4 FetchRequest          one message in an old version
-	kgen layout FetchRequest -value fetch.json   your own message
+To describe a request and its response, by name or by key (12 is Heartbeat):
+
+	kgen layout DeleteRecords
+	kgen layout 12
+
+To describe one message, in an old version or with your own value:
+
+	kgen layout -version 4 FetchRequest
+	kgen layout FetchRequest -value fetch.json
 
 The example is the smallest message that shows every field: numbers are 0, strings
 and bytes are empty, arrays have one element, and records are one empty batch.
