@@ -7,8 +7,8 @@ import (
 )
 
 // copyPartition copies the values of committed records exactly once, until it fails or ctx
-// is canceled. To continue, call it again with the same name, which is both its
-// transactional ID and its group.
+// is canceled. After a transient error, wait and call it again with the same name, which is
+// both its transactional ID and its group.
 func copyPartition(ctx context.Context, config kapi.Config, name string, from, to partition) error {
 	cluster, err := config.Connect(ctx)
 	if err != nil {
