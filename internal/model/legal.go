@@ -39,38 +39,49 @@ var legalNotice = lazyPattern(phrases(
 	thisWork+` (is|are) `+fewWords+`public domain`,
 	`\buse of `+thisWork+` (is|will be) (governed|subject)|\bsubject to licen[cs]e terms`,
 	`\A`+licenseAcronym+`\S*( licen[cs]ed\.?)?\z`,
-	`\b(under|subject to|governed by|terms of|cop(y|ies) of|defined by|accordance with) `+fewWords+`\S*`+knownLicense+`\S* `+fewWords+`licen[cs]e\b`,
-	`\b(distributed|licen[cs]ed|published|released) under (the )?`+licenseAcronym,
+	`\b(distributed|licen[cs]ed|published|released) under (the )?(terms of (the )?)?(OSI-approved )?(`+licenseAcronym+`|`+knownLicense+`\b)`,
+	`\bcopy of the GNU `+fewWords+`licen[cs]e\b|\bthis source code form is\b`,
+	`(?-i:\b([Ss]ee|found in) (the )?(\S+ ){0,2}\W*(LICEN[CS]E|COPYING)\b)`,
 	`\A(@?licen[cs]e:? |(the )?(\S+ )?)(`+knownLicense+`|`+licenseAcronym+`)\S* (\S+ ){0,2}licen[cs]e,?( version)?( \S*[\d)]\.?)?\.?$`,
 	`^(@licen[cs]e\b|licen[cs]e: (`+licenseAcronym+`|`+knownLicense+`\b|proprietary))`,
-	`(?-i:\b(LICEN[CS]E|COPYING)(\.md|\.txt)?\W? file\b|\b([Ss]ee|in|read) (the )?(\S+ ){0,2}\W*(LICEN[CS]E|COPYING)\b)`,
 	`\bsee (the )?(file )?\W*licen[cs]e\.(md|terms|txt)\b`,
 	`\A<?https?://\S*licen[cs]e\S*\z`,
 	`\bpermission (is hereby granted|is granted to anyone|to use, copy)`,
 	`\bredistributions? (and use in source|of source code|in binary form)`,
 	`\b(above|this) (copyright|permission) notice\b|\bexcept as contained in this notice`,
 	`\b(may not use this file|obtain a copy of the licen[cs]e|limitations under the licen[cs]e|contributor licen[cs]e agreement)`,
-	`^(change licen[cs]e|additional use grant|licensor):|^change date: \S+\z|\bend (of )?licen[cs]e( block|\W*$)`,
+	`^(change licen[cs]e|additional use grant|licensor):|^change date: \S+\z|^end (of )?licen[cs]e( block|\W*$)`,
 	`\bas a special exception, (the copyright|you may|if you link)`,
 	`\bif you need additional information or have any questions`,
 
 	// Disclaimers.
-	`\b(is|are) provided (by (\S+ ){1,7})?(["'“‘`+"`"+`]+as[- ]is|(?-i:AS[- ]IS))`,
 	`\b(without (any )?warrant(y|ies) (of any|or conditions)|without any warranty|merchantability|in no event shall)\b`,
 
 	// Proprietary notices.
 	`\b(proprietary,? (and|&) confidential|confidential,? (and|&) proprietary)( information| property| to|[.,;:]|$)`,
-	`\A(?-i:(\p{Lu}\S* ){0,4}(Confidential|CONFIDENTIAL|Proprietary|PROPRIETARY))([.:/]| [-–—] |\z)`,
+	`\A(?-i:(\p{Lu}\S* ){0,4}(Confidential|CONFIDENTIAL|Proprietary|PROPRIETARY))([./]| [-–—] |\z)`,
 	sentenceStart+`(company confidential|proprietary (software|source code) of|not for (re)?distribution)\b`,
 	`\b(government users restricted rights|its trade secrets|retains? all intellectual property|no part of `+thisWork+` may be)\b`,
 	`(?-i:^([\p{Lu}.,]+ ){0,4}(CONFIDENTIAL|PROPRIETARY)$)`,
-	thisWork+` (is|are|contains?) `+fewWords+`(confidential|proprietary|trade secrets?|property of)\b`,
-	`\b(contained herein|(prior|express) written (consent|permission)|unpublished (proprietary|work))\b`,
-	`\bunauthori[sz]ed (copying|reproduction|distribution|disclosure|use,|use of `+thisWork+`)`,
+	`\b(this|these) (source )?(code|file|software)s? (is|are|contains?) `+fewWords+`(confidential|proprietary|trade secrets?|property of)\b`,
+	`\bunauthori[sz]ed (copying|reproduction|use)\b[^.]*\b(prohibited|forbidden)`,
 	sentenceStart+`do not (copy or |re)?distribute( or \w+)?(\.|\z| outside| without)`,
 )...)
 
-// phrases prepares the patterns of [legalNotice]. They ignore case, except where they say otherwise.
+// legalDetail matches a paragraph that continues a notice. Its phrases are also at home in a
+// description, such as "Uploads the LICENSE file", so they count only below a [legalNotice].
+var legalDetail = lazyPattern(phrases(
+	`\b(under|subject to|governed by|terms of|cop(y|ies) of|defined by|accordance with) `+fewWords+`\S*`+knownLicense+`\S* `+fewWords+`licen[cs]e\b`,
+	`(?-i:\b(LICEN[CS]E|COPYING)(\.md|\.txt)?\W? file\b|\b([Ss]ee|in|read) (the )?(\S+ ){0,2}\W*(LICEN[CS]E|COPYING)\b)`,
+	`\b(is|are) provided (by (\S+ ){1,7})?(["'“‘`+"`"+`]+as[- ]is|(?-i:AS[- ]IS))`,
+	thisWork+` (is|are|contains?) `+fewWords+`(confidential|proprietary|trade secrets?|property of)\b`,
+	`\b(contained herein|(prior|express|explicit) written (consent|permission)|unpublished (proprietary|work))\b`,
+	`\bunauthori[sz]ed (copying|reproduction|distribution|disclosure|use,|use of `+thisWork+`)`,
+	`\b(views and conclusions contained in|this notice may not be removed)\b`,
+)...)
+
+// phrases prepares the patterns of [legalNotice] and [legalDetail].
+// They ignore case, except where they say otherwise.
 func phrases(patterns ...string) []string {
 	for i, pattern := range patterns {
 		pattern = strings.NewReplacer("[- ]", `[-\s]`, " ", `\s`).Replace(pattern)
@@ -88,24 +99,23 @@ func lazyPattern(alternatives ...string) func() *regexp.Regexp {
 // noticeEnd returns the index of the line after the last paragraph that is a legal notice,
 // or 0 if there is none.
 func noticeEnd(lines []string) int {
-	for end := len(lines); end > 0; {
-		start := end
-		for start > 0 && lines[start-1] != "" {
-			start--
+	end := 0
+	var paragraph []string
+	for i, line := range lines {
+		if line == "" {
+			continue
 		}
-		if isLegalNotice(lines[start:end]) {
-			return end
-		}
-		end = start - 1
-	}
-	return 0
-}
-
-func isLegalNotice(paragraph []string) bool {
-	var plain []string
-	for _, line := range paragraph {
 		words := strings.Fields(strings.Trim(line, frameCharacters))
-		plain = append(plain, strings.Join(words, " "))
+		paragraph = append(paragraph, strings.Join(words, " "))
+		if i+1 < len(lines) && lines[i+1] != "" {
+			continue
+		}
+
+		text, followsNotice := strings.Join(paragraph, "\n"), end > 0
+		if legalNotice().MatchString(text) || followsNotice && legalDetail().MatchString(text) {
+			end = i + 1
+		}
+		paragraph = nil
 	}
-	return legalNotice().MatchString(strings.Join(plain, "\n"))
+	return end
 }

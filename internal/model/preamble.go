@@ -120,17 +120,18 @@ var (
 )
 
 // withoutStrayLines drops each line that is only a file's path, a tool's directive or a [draftStamp].
-// A path stays if a sentence was wrapped before it.
+// A path stays if a sentence was wrapped before it, and so do the paths directly below that one.
 func withoutStrayLines(lines []string) []string {
 	var kept []string
-	previous := ""
+	isPathAwaited := false
 	for _, line := range lines {
-		isLonePath := filePath().MatchString(line) && !awaitsPath().MatchString(previous)
+		isPath := filePath().MatchString(line)
+		isLonePath := isPath && !isPathAwaited
 		isForTool := toolDirective().MatchString(line)
 		if !isLonePath && !isForTool && !draftStamp().MatchString(line) {
 			kept = append(kept, line)
 		}
-		previous = line
+		isPathAwaited = isPathAwaited && isPath || awaitsPath().MatchString(line)
 	}
 	return kept
 }

@@ -48,6 +48,7 @@ func TestDocumentationAboveBrace(t *testing.T) {
 		{"path within a paragraph", "// Waits\n// s/Item.json\n// here.", []string{"Waits", "here."}},
 		{"path as a paragraph", "// Waits.\n//\n// Item.json\n//\n// Runs.", []string{"Waits.", "", "Runs."}},
 		{"path within a sentence", "// Described in\n// docs/item.md", []string{"Described in", "docs/item.md"}},
+		{"list of paths", "// Files:\n// a/b.json\n// c/d.json", []string{"Files:", "a/b.json", "c/d.json"}},
 
 		{"name", "// Item is work.\n//\n// It waits.\n", []string{"Item is work.", "", "It waits."}},
 		{"after A", "// A Item is work.\n", []string{"A Item is work."}},
@@ -112,16 +113,17 @@ func TestLegalNoticesAreDropped(t *testing.T) {
 		"Example Inc. All rights\nreserved.", "SPDX-License-Identifier: MIT", "SPDX-FileCopyrightText: Example",
 		"Licensed under our terms.", "Licensed to Example.", "This file is dual licensed.", "This work is in the public domain.",
 		"This file is subject to our own license.", "Use of this software is governed by a contract.",
-		"Yours under the Business Source\nLicense.", "Ask us for a copy of the GNU General Public License.",
+		"Released under the Business Source\nLicense.", "Ask us for a copy of the GNU General Public License.",
 		"Released under GPLv3.", "MIT License", "The MIT License (MIT)", "BSD 3-Clause License", "License: MPL-2.0",
 		"See the LICENSE file.", "See COPYING.", "https://example.com/licenses/ours", "Change Date: 2030-01-01",
 		"Permission is hereby granted to all.", "Redistributions of source code are fine.", "Keep the above copyright notice.",
 		"Mind the limitations under the License.", "END LICENSE BLOCK", "As a special exception, you may link it.",
 		"Write if you need additional information or have any questions.",
-		`It is provided "as is".`, "It comes WITHOUT ANY WARRANTY.", "IN NO EVENT SHALL WE PAY.",
+		"It comes WITHOUT ANY WARRANTY.", "IN NO EVENT SHALL WE PAY.",
 		"Proprietary and confidential", "Example Confidential", "EXAMPLE CONFIDENTIAL\nKeep out.", "This file contains trade secrets.",
-		"Unauthorized copying is forbidden.", "Copy only with prior written consent.", "Internal. Do not distribute.",
+		"Unauthorized copying is forbidden.", "Internal. Do not distribute.",
 		"Company confidential", "Not for distribution.", "No part of this file may be sold.", "Example retains all intellectual property.",
+		"This Source Code Form is ours.",
 		"MIT licensed", "Apache-2.0", "See license.txt.", "Subject to license terms.", "This file may be used under another license.",
 	}
 	forms := map[string]func(text string) string{
@@ -143,6 +145,22 @@ func TestLegalNoticesAreDropped(t *testing.T) {
 				checkPreamble(t, header+"\n//\n// Waits.", "Waits.")
 			}
 		})
+	}
+}
+
+func TestLegalDetailsAreDroppedOnlyBelowANotice(t *testing.T) {
+	for _, text := range []string{
+		`The payload is provided "as is".`,
+		"This content is confidential.",
+		"The offsets contained herein are absolute.",
+		"Records the prior written consent of a patient.",
+		"Uploads the LICENSE file of a package.",
+		"Lists packages that are under the MIT license.",
+		"Reports unauthorized disclosure of a record.",
+		"The views and conclusions contained in it are ours.",
+	} {
+		checkPreamble(t, "// Waits.\n//\n// "+text, "Waits.", "", text)
+		checkPreamble(t, "// Copyright 2026 Example\n//\n// "+text)
 	}
 }
 
