@@ -45,7 +45,7 @@ type messagePart struct {
 
 // page returns the page about s.
 func (s *subject) page(catalog *layout.Catalog, set string) ([]byte, error) {
-	p := page{Title: s.name, Set: set, About: firstSentence(documentation(s.messages[0]))}
+	p := page{Title: s.name, Set: set, About: summaryOf(s.messages[0])}
 	latest := layout.LatestStable(s.messages[0])
 	for version := s.versions().Low; version <= s.versions().High; version++ {
 		one, err := catalog.ExamplePage(s.name, s.messages, version, layout.Options{})
@@ -69,7 +69,7 @@ func Single(w io.Writer, catalog *layout.Catalog, one *layout.Page) error {
 	part.Latest = true
 	p := page{
 		Title:    one.Name,
-		About:    firstSentence(documentation(one.Examples[0].Message)),
+		About:    summaryOf(one.Examples[0].Message),
 		Style:    template.CSS(asset("style.css")),
 		Script:   template.JS(asset("script.js")),
 		Versions: []versionPart{part},

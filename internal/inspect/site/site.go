@@ -11,6 +11,7 @@ import (
 	"encoding/base64"
 	"fmt"
 	"html/template"
+	"regexp"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -232,7 +233,7 @@ func (s *subject) entry() entry {
 	if len(s.messages) > 1 {
 		e.Kind = "API"
 	}
-	e.About = firstSentence(documentation(m))
+	e.About = summaryOf(m)
 
 	words := map[string]bool{}
 	for _, m := range s.messages {
@@ -269,6 +270,19 @@ func documentation(m *model.Message) []string {
 	}
 	return slices.Concat(m.Preamble, m.Comments)
 }
+
+// summaryOf returns the first sentence between the keys of m. If that is missing or is a note on a
+// version, it prefers the first sentence above the brace, unless that is such a note too.
+func summaryOf(m *model.Message) string {
+	above, within := firstSentence(m.Preamble), firstSentence(m.Comments)
+	describes := func(sentence string) bool { return sentence != "" && !versionNote.MatchString(sentence) }
+	if !describes(within) && describes(above) {
+		return above
+	}
+	return within
+}
+
+var versionNote = regexp.MustCompile(`^Versions? \d`)
 
 // firstSentence returns the first sentence of a message's comments.
 func firstSentence(comments []string) string {
