@@ -188,7 +188,9 @@ func (m *GroupMetadataValue) DecodeWith(src []byte, version int16, flags kwire.D
 	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&groupMetadataValueInfo, version, m == nil)
 	}
-	m.dropInput()
+	if len(m.Members) > 0 {
+		m.dropInput()
+	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)

@@ -149,7 +149,9 @@ func (m *AlterUserScramCredentialsRequest) DecodeWith(src []byte, version int16,
 	if m == nil || version != 0 {
 		return codec.Unsupported(&alterUserScramCredentialsRequestInfo, version, m == nil)
 	}
-	m.dropInput()
+	if len(m.Upsertions) > 0 {
+		m.dropInput()
+	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)

@@ -175,7 +175,9 @@ func (m *DescribeDelegationTokenResponse) DecodeWith(src []byte, version int16, 
 	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&describeDelegationTokenResponseInfo, version, m == nil)
 	}
-	m.dropInput()
+	if len(m.Tokens) > 0 {
+		m.dropInput()
+	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	var slabs describeDelegationTokenResponseSlabs

@@ -199,7 +199,9 @@ func (m *DescribeGroupsResponse) DecodeWith(src []byte, version int16, flags kwi
 	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&describeGroupsResponseInfo, version, m == nil)
 	}
-	m.dropInput()
+	if len(m.Groups) > 0 {
+		m.dropInput()
+	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	var slabs describeGroupsResponseSlabs

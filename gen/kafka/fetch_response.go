@@ -395,7 +395,9 @@ func (m *FetchResponse) DecodeWith(src []byte, version int16, flags kwire.Decode
 	if m == nil || version < 4 || version > 18 {
 		return codec.Unsupported(&fetchResponseInfo, version, m == nil)
 	}
-	m.dropInput()
+	if len(m.Responses) > 0 {
+		m.dropInput()
+	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	var slabs fetchResponseSlabs

@@ -229,7 +229,9 @@ func (m *FetchSnapshotResponse) DecodeWith(src []byte, version int16, flags kwir
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&fetchSnapshotResponseInfo, version, m == nil)
 	}
-	m.dropInput()
+	if len(m.Topics) > 0 {
+		m.dropInput()
+	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	var slabs fetchSnapshotResponseSlabs

@@ -189,7 +189,9 @@ func (m *JoinGroupRequest) DecodeWith(src []byte, version int16, flags kwire.Dec
 	if m == nil || version < 0 || version > 9 {
 		return codec.Unsupported(&joinGroupRequestInfo, version, m == nil)
 	}
-	m.dropInput()
+	if len(m.Protocols) > 0 {
+		m.dropInput()
+	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)

@@ -186,7 +186,9 @@ func (m *JoinGroupResponse) DecodeWith(src []byte, version int16, flags kwire.De
 	if m == nil || version < 0 || version > 9 {
 		return codec.Unsupported(&joinGroupResponseInfo, version, m == nil)
 	}
-	m.dropInput()
+	if len(m.Members) > 0 {
+		m.dropInput()
+	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)

@@ -276,7 +276,9 @@ func (m *ShareFetchResponse) DecodeWith(src []byte, version int16, flags kwire.D
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&shareFetchResponseInfo, version, m == nil)
 	}
-	m.dropInput()
+	if len(m.Responses) > 0 {
+		m.dropInput()
+	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	var slabs shareFetchResponseSlabs

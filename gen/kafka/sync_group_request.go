@@ -149,7 +149,9 @@ func (m *SyncGroupRequest) DecodeWith(src []byte, version int16, flags kwire.Dec
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&syncGroupRequestInfo, version, m == nil)
 	}
-	m.dropInput()
+	if len(m.Assignments) > 0 {
+		m.dropInput()
+	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	i := m.decode(&d, src, 0, version)

@@ -272,7 +272,9 @@ func (m *SubscriptionInfoData) DecodeWith(src []byte, version int16, flags kwire
 	if m == nil || version < 1 || version > 11 {
 		return codec.Unsupported(&subscriptionInfoDataInfo, version, m == nil)
 	}
-	m.dropInput()
+	if len(m.ClientTags) > 0 {
+		m.dropInput()
+	}
 	var d codec.Decoder
 	d.Begin(src, flags)
 	var slabs subscriptionInfoDataSlabs
