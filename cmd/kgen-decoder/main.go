@@ -19,7 +19,9 @@ func main() {
 		panic(err)
 	}
 
+	var deferred []func() string // of the latest answer
 	js.Global().Set("kgenExplain", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		deferred = nil // free the previous capture first
 		q := &markup.Question{
 			Name:    args[0].String(),
 			Data:    make([]byte, args[1].Length()),
@@ -29,7 +31,12 @@ func main() {
 		}
 		js.CopyBytesToGo(q.Data, args[1])
 		a := markup.Explain(catalog, q)
+		deferred = a.Deferred
 		return map[string]any{"html": a.HTML, "problem": a.Problem, "link": a.Link}
+	}))
+
+	js.Global().Set("kgenDeferred", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		return deferred[args[0].Int()]()
 	}))
 
 	js.Global().Set("kgenQuestion", js.FuncOf(func(_ js.Value, args []js.Value) any {

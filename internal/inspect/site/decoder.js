@@ -1,14 +1,24 @@
 "use strict";
 // The form of the decoder. kgen's own code does the decoding. It is compiled to
-// WebAssembly and sets the functions kgenExplain and kgenQuestion.
+// WebAssembly and sets the functions kgenExplain, kgenDeferred and kgenQuestion.
 {
   const get = (id) => document.getElementById(id);
   let file = null;
 
+  const fill = (element, html) => {
+    element.innerHTML = html;
+    for (const example of element.querySelectorAll(".example")) prepare(example);
+  };
+  // Large messages are in the page only while their call is open.
+  const toggled = (call) => {
+    for (const placeholder of call.querySelectorAll(":scope > [data-deferred]")) {
+      if (call.open) fill(placeholder, kgenDeferred(Number(placeholder.dataset.deferred)));
+      else placeholder.replaceWith(placeholder.cloneNode()); // if it is only emptied, Chromium keeps the memory
+    }
+  };
   const show = (answer) => {
     get("problem").textContent = answer.problem;
-    get("answer").innerHTML = answer.html;
-    for (const example of get("answer").querySelectorAll(".example")) prepare(example);
+    fill(get("answer"), answer.html);
     get("link").hidden = !answer.link;
     get("link").href = answer.link || "#";
   };
@@ -63,6 +73,7 @@
     get("pasted").addEventListener("paste", () => setTimeout(decode)); // after the text is inserted
     get("pasted").addEventListener("keydown", (e) => { if (e.key === "Enter" && (e.ctrlKey || e.metaKey)) decode(); });
     get("file").addEventListener("change", (e) => take(e.target.files[0]));
+    get("answer").addEventListener("toggle", (e) => toggled(e.target), { capture: true }); // it does not bubble
     const dropping = (on) => document.body.classList.toggle("dropping", on);
     addEventListener("dragover", (e) => { e.preventDefault(); dropping(true); });
     addEventListener("dragleave", (e) => { if (!e.relatedTarget) dropping(false); });

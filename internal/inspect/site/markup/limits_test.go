@@ -27,7 +27,7 @@ func authenticate(t *testing.T, size int) []byte {
 }
 
 // produceEmptyRecords returns the frame of a small Produce v3 request with a long tree.
-func produceEmptyRecords(t *testing.T) []byte {
+func produceEmptyRecords(t *testing.T, batches int) []byte {
 	t.Helper()
 	b, err := records.NewBuilder(nil, &records.BuilderOptions{Codec: records.Gzip})
 	if err != nil {
@@ -42,7 +42,7 @@ func produceEmptyRecords(t *testing.T) []byte {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return produce(t, bytes.Repeat(batch, 25))
+	return produce(t, bytes.Repeat(batch, batches))
 }
 
 // produce returns the frame of a Produce v3 request that gets no response.
@@ -84,18 +84,18 @@ func TestPageOfLargeInputIsLimited(t *testing.T) {
 	}{
 		"capture": {
 			input: captureOf(t, slices.Concat(large, small)),
-			want:  []string{"Only the first 256 bytes", "<b>AuthBytes</b>"},
+			want:  []string{`data-deferred="0"`, "<b>AuthBytes</b>"},
 		},
-		"capture with compressed records": {
-			input: captureOf(t, bytes.Repeat(produceEmptyRecords(t), 40)),
-			want:  []string{"<b>Acks</b>", "The request is not shown"},
+		"capture with small messages and long trees": {
+			input: captureOf(t, bytes.Repeat(produceEmptyRecords(t, 10), 100)),
+			want:  []string{"<b>Acks</b>", `data-deferred="0"`},
 		},
 		"frames": {
 			input: slices.Concat(small, large),
 			want:  []string{"<b>AuthBytes</b>", "Only the first 256 bytes"},
 		},
 		"frames with compressed records": {
-			input: bytes.Repeat(produceEmptyRecords(t), 40),
+			input: bytes.Repeat(produceEmptyRecords(t, 25), 40),
 			want:  []string{"<b>Acks</b>", "Further messages are not shown"},
 		},
 		"one frame": {
@@ -128,13 +128,13 @@ func TestBytesDoNotCrowdOutTrees(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	frames := slices.Concat(produce(t, batch), bytes.Repeat(produceEmptyRecords(t), 8))
+	frames := slices.Concat(produce(t, batch), bytes.Repeat(produceEmptyRecords(t, 25), 8))
 
 	for name, input := range map[string][]byte{"frames": frames, "capture": captureOf(t, frames)} {
 		t.Run(name, func(t *testing.T) {
 			a := markup.Explain(catalog(), &markup.Question{Data: input, Version: -1})
 
-			if got := strings.Count(a.HTML, `<section class="example">`); got != 9 {
+			if got := strings.Count(a.HTML, `<section class="example">`) + len(a.Deferred); got != 9 {
 				t.Errorf("the page has %d messages, want 9; problem %q", got, a.Problem)
 			}
 		})
