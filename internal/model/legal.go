@@ -39,9 +39,9 @@ var legalNotice = lazyPattern(phrases(
 	thisWork+` (is|are) `+fewWords+`public domain`,
 	`\buse of `+thisWork+` (is|will be) (governed|subject)|\bsubject to licen[cs]e terms`,
 	`\A`+licenseAcronym+`\S*( licen[cs]ed\.?)?\z`,
-	`\b(distributed|licen[cs]ed|published|released) under (the )?(terms of (the )?)?(OSI-approved )?(`+licenseAcronym+`|`+knownLicense+`\b)`,
+	`\b(available|distributed|licen[cs]ed|provided|published|released) under (the )?(terms of (the )?)?(OSI-approved )?(`+licenseAcronym+`|`+knownLicense+`\S* `+fewWords+`licen[cs]e\b)`,
 	`\bcopy of the GNU `+fewWords+`licen[cs]e\b|\bthis source code form is\b`,
-	`(?-i:\b([Ss]ee|found in) (the )?(\S+ ){0,2}\W*(LICEN[CS]E|COPYING)\b)`,
+	`(?-i:\b([Ss]ee|found in|please (read|view)) (the )?(\S+ ){0,2}\W*(LICEN[CS]E|COPYING)\b)`,
 	`\A(@?licen[cs]e:? |(the )?(\S+ )?)(`+knownLicense+`|`+licenseAcronym+`)\S* (\S+ ){0,2}licen[cs]e,?( version)?( \S*[\d)]\.?)?\.?$`,
 	`^(@licen[cs]e\b|licen[cs]e: (`+licenseAcronym+`|`+knownLicense+`\b|proprietary))`,
 	`\bsee (the )?(file )?\W*licen[cs]e\.(md|terms|txt)\b`,
@@ -58,18 +58,20 @@ var legalNotice = lazyPattern(phrases(
 	`\b(without (any )?warrant(y|ies) (of any|or conditions)|without any warranty|merchantability|in no event shall)\b`,
 
 	// Proprietary notices.
+	`\A(?-i:CONFIDENTIAL|PROPRIETARY):|\b(unpublished proprietary|information contained herein)\b`,
 	`\b(proprietary,? (and|&) confidential|confidential,? (and|&) proprietary)( information| property| to|[.,;:]|$)`,
 	`\A(?-i:(\p{Lu}\S* ){0,4}(Confidential|CONFIDENTIAL|Proprietary|PROPRIETARY))([./]| [-–—] |\z)`,
 	sentenceStart+`(company confidential|proprietary (software|source code) of|not for (re)?distribution)\b`,
 	`\b(government users restricted rights|its trade secrets|retains? all intellectual property|no part of `+thisWork+` may be)\b`,
 	`(?-i:^([\p{Lu}.,]+ ){0,4}(CONFIDENTIAL|PROPRIETARY)$)`,
-	`\b(this|these) (source )?(code|file|software)s? (is|are|contains?) `+fewWords+`(confidential|proprietary|trade secrets?|property of)\b`,
+	`\b(this|these) (source )?(code|file|material|program|schema|software)s? (is|are|contains?) `+fewWords+`(confidential|proprietary|trade secrets?|property of)\b`,
 	`\bunauthori[sz]ed (copying|reproduction|use)\b[^.]*\b(prohibited|forbidden)`,
 	sentenceStart+`do not (copy or |re)?distribute( or \w+)?(\.|\z| outside| without)`,
 )...)
 
 // legalDetail matches a paragraph that continues a notice. Its phrases are also at home in a
-// description, such as "Uploads the LICENSE file", so they count only below a [legalNotice].
+// description, such as "Uploads the LICENSE file", so they count only directly below a
+// [legalNotice] or another such paragraph.
 var legalDetail = lazyPattern(phrases(
 	`\b(under|subject to|governed by|terms of|cop(y|ies) of|defined by|accordance with) `+fewWords+`\S*`+knownLicense+`\S* `+fewWords+`licen[cs]e\b`,
 	`(?-i:\b(LICEN[CS]E|COPYING)(\.md|\.txt)?\W? file\b|\b([Ss]ee|in|read) (the )?(\S+ ){0,2}\W*(LICEN[CS]E|COPYING)\b)`,
@@ -99,7 +101,7 @@ func lazyPattern(alternatives ...string) func() *regexp.Regexp {
 // noticeEnd returns the index of the line after the last paragraph that is a legal notice,
 // or 0 if there is none.
 func noticeEnd(lines []string) int {
-	end := 0
+	end, followsNotice := 0, false
 	var paragraph []string
 	for i, line := range lines {
 		if line == "" {
@@ -111,8 +113,9 @@ func noticeEnd(lines []string) int {
 			continue
 		}
 
-		text, followsNotice := strings.Join(paragraph, "\n"), end > 0
-		if legalNotice().MatchString(text) || followsNotice && legalDetail().MatchString(text) {
+		text := strings.Join(paragraph, "\n")
+		followsNotice = legalNotice().MatchString(text) || followsNotice && legalDetail().MatchString(text)
+		if followsNotice {
 			end = i + 1
 		}
 		paragraph = nil

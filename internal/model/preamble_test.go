@@ -48,6 +48,7 @@ func TestDocumentationAboveBrace(t *testing.T) {
 		{"path within a paragraph", "// Waits\n// s/Item.json\n// here.", []string{"Waits", "here."}},
 		{"path as a paragraph", "// Waits.\n//\n// Item.json\n//\n// Runs.", []string{"Waits.", "", "Runs."}},
 		{"path within a sentence", "// Described in\n// docs/item.md", []string{"Described in", "docs/item.md"}},
+		{"published, but not under a license", "// Lists what is published under the public topic.", []string{"Lists what is published under the public topic."}},
 		{"list of paths", "// Files:\n// a/b.json\n// c/d.json", []string{"Files:", "a/b.json", "c/d.json"}},
 
 		{"name", "// Item is work.\n//\n// It waits.\n", []string{"Item is work.", "", "It waits."}},
@@ -123,7 +124,8 @@ func TestLegalNoticesAreDropped(t *testing.T) {
 		"Proprietary and confidential", "Example Confidential", "EXAMPLE CONFIDENTIAL\nKeep out.", "This file contains trade secrets.",
 		"Unauthorized copying is forbidden.", "Internal. Do not distribute.",
 		"Company confidential", "Not for distribution.", "No part of this file may be sold.", "Example retains all intellectual property.",
-		"This Source Code Form is ours.",
+		"This Source Code Form is ours.", "Available under the Apache 2.0 license.", "For details, please view the LICENSE file.",
+		"CONFIDENTIAL: internal use only.", "UNPUBLISHED PROPRIETARY WORK OF EXAMPLE, 2026", "This schema is proprietary.",
 		"MIT licensed", "Apache-2.0", "See license.txt.", "Subject to license terms.", "This file may be used under another license.",
 	}
 	forms := map[string]func(text string) string{
@@ -161,6 +163,7 @@ func TestLegalDetailsAreDroppedOnlyBelowANotice(t *testing.T) {
 	} {
 		checkPreamble(t, "// Waits.\n//\n// "+text, "Waits.", "", text)
 		checkPreamble(t, "// Copyright 2026 Example\n//\n// "+text)
+		checkPreamble(t, "// Copyright 2026 Example\n//\n// Waits.\n//\n// "+text, "Waits.", "", text)
 	}
 }
 
