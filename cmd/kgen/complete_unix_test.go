@@ -30,7 +30,7 @@ func TestCompletionScripts(t *testing.T) {
 		"-out complete_test.go\n" +
 		"-out=complete_test.go\n"
 
-	function := `kgen() { if [ "$1" = __complete ]; then command kgen "$@"; else echo "$*" >>$OUT; fi; }`
+	function := `kgen() { if [ "$1" = __complete ]; then command kgen "$@"; else echo "$*" >>"$OUT"; fi; }`
 	keys := "kgen " + strings.Join(lines, "\t\nkgen ") + "\t\nexit\n"
 
 	tests := map[string]struct {
