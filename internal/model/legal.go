@@ -16,7 +16,7 @@ const (
 
 	// knownLicense is followed by the word "license". licenseAcronym needs no such word.
 	knownLicense   = `(apache|boost|bsd|business source|community|eclipse|elastic|gnu|isc|mit|mozilla|public|zlib)`
-	licenseAcronym = `(apache[- ]2|[al]?gpl|bsd|bu?sl|cc0|cc-by|cddl|creative commons|[em]pl|isc|mit|sspl|unlicense)(v?\d|\b)`
+	licenseAcronym = `(apache[- ]v?2|[al]?gpl|bsd|bu?sl|cc0|cc-by|cddl|creative commons|[em]pl|isc|mit|sspl|unlicense)(v?\d|\b)`
 )
 
 // legalNotice matches a paragraph that claims rights, grants them or disclaims liability, in the
@@ -39,8 +39,8 @@ var legalNotice = lazyPattern(phrases(
 	thisWork+` (is|are) `+fewWords+`public domain`,
 	`\buse of `+thisWork+` (is|will be) (governed|subject)|\bsubject to licen[cs]e terms`,
 	`\A`+licenseAcronym+`\S*( licen[cs]ed\.?)?\z`,
-	`\b(available|distributed|licen[cs]ed|provided|published|released) under (the )?(terms of (the )?)?(OSI-approved )?(`+licenseAcronym+`|`+knownLicense+`\S* `+fewWords+`licen[cs]e\b)`,
-	`\bcopy of the GNU `+fewWords+`licen[cs]e\b|\bthis source code form is\b`,
+	`\b(available|distributed|licen[cs]ed|provided|published|released) under (the )?(terms of (the )?)?(OSI-approved |GNU )?(`+licenseAcronym+`|`+knownLicense+`\S* `+fewWords+`licen[cs]e\b)`,
+	`\bcopy of the GNU `+fewWords+`licen[cs]e\b|\bthis source code form is\b|\bis free software\W+you can redistribute`,
 	`(?-i:\b([Ss]ee|found in|please (read|view)) (the )?(\S+ ){0,2}\W*(LICEN[CS]E|COPYING)\b)`,
 	`\A(@?licen[cs]e:? |(the )?(\S+ )?)(`+knownLicense+`|`+licenseAcronym+`)\S* (\S+ ){0,2}licen[cs]e,?( version)?( \S*[\d)]\.?)?\.?$`,
 	`^(@licen[cs]e\b|licen[cs]e: (`+licenseAcronym+`|`+knownLicense+`\b|proprietary))`,
@@ -64,7 +64,8 @@ var legalNotice = lazyPattern(phrases(
 	sentenceStart+`(company confidential|proprietary (software|source code) of|not for (re)?distribution)\b`,
 	`\b(government users restricted rights|its trade secrets|retains? all intellectual property|no part of `+thisWork+` may be)\b`,
 	`(?-i:^([\p{Lu}.,]+ ){0,4}(CONFIDENTIAL|PROPRIETARY)$)`,
-	`\b(this|these) (source )?(code|file|material|program|schema|software)s? (is|are|contains?) `+fewWords+`(confidential|proprietary|trade secrets?|property of)\b`,
+	`\b(this|these) (source )?(code|file|material|program|software)s? (is|are|contains?) `+fewWords+`(confidential|proprietary|trade secrets?|property of)\b`,
+	`\bthis schema is (confidential|proprietary)(\.|$)`,
 	`\bunauthori[sz]ed (copying|reproduction|use)\b[^.]*\b(prohibited|forbidden)`,
 	sentenceStart+`do not (copy or |re)?distribute( or \w+)?(\.|\z| outside| without)`,
 )...)

@@ -49,6 +49,7 @@ func TestDocumentationAboveBrace(t *testing.T) {
 		{"path as a paragraph", "// Waits.\n//\n// Item.json\n//\n// Runs.", []string{"Waits.", "", "Runs."}},
 		{"path within a sentence", "// Described in\n// docs/item.md", []string{"Described in", "docs/item.md"}},
 		{"published, but not under a license", "// Lists what is published under the public topic.", []string{"Lists what is published under the public topic."}},
+		{"proprietary, but no notice", "// This schema is a proprietary extension.", []string{"This schema is a proprietary extension."}},
 		{"list of paths", "// Files:\n// a/b.json\n// c/d.json", []string{"Files:", "a/b.json", "c/d.json"}},
 
 		{"name", "// Item is work.\n//\n// It waits.\n", []string{"Item is work.", "", "It waits."}},
@@ -126,6 +127,7 @@ func TestLegalNoticesAreDropped(t *testing.T) {
 		"Company confidential", "Not for distribution.", "No part of this file may be sold.", "Example retains all intellectual property.",
 		"This Source Code Form is ours.", "Available under the Apache 2.0 license.", "For details, please view the LICENSE file.",
 		"CONFIDENTIAL: internal use only.", "UNPUBLISHED PROPRIETARY WORK OF EXAMPLE, 2026", "This schema is proprietary.",
+		"Released under the GNU GPL v3.", "Released under Apache v2.0", "Example is free software: you can redistribute it.",
 		"MIT licensed", "Apache-2.0", "See license.txt.", "Subject to license terms.", "This file may be used under another license.",
 	}
 	forms := map[string]func(text string) string{
