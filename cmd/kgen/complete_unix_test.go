@@ -61,7 +61,7 @@ func TestCompletionScripts(t *testing.T) {
 			output := filepath.Join(t.TempDir(), "output")
 			cmd := exec.Command(shell, test.args...)
 			cmd.Env = append(os.Environ(), "OUT="+output, "HISTFILE=") // or bash would add to the user's history
-			cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true} // an interactive shell would take over the terminal
+			cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true}       // an interactive shell would take over the terminal
 			cmd.Stdin = strings.NewReader(test.stdin)
 			log, err := cmd.CombinedOutput()
 			if err != nil {
