@@ -94,7 +94,28 @@ type decoder struct {
 // groupRecord compares a record of the topic __consumer_offsets.
 func groupRecord(t *testing.T, rec *records.Record, text string) {
 	t.Helper()
+	if rec.Attributes.IsControl() {
+		markerRecord(t, rec, text)
+		return
+	}
 	coordinatorRecord(t, rec, text, decoder{groupcoordinator.DecodeKey, groupcoordinator.DecodeValue})
+}
+
+// markerRecord compares the record that ends a transaction, such as one that commits offsets.
+func markerRecord(t *testing.T, rec *records.Record, text string) {
+	t.Helper()
+	marker, err := rec.EndTxnMarker()
+	if err != nil {
+		t.Fatalf("offset %d: %v", rec.Offset, err)
+	}
+
+	outcome := "ABORT"
+	if marker.Type == records.Commit {
+		outcome = "COMMIT"
+	}
+	if want := fmt.Sprintf(" endTxnMarker: %s coordinatorEpoch: %d", outcome, marker.CoordinatorEpoch); text != want {
+		t.Errorf("offset %d: the dump tool prints %q, kgen reads %q", rec.Offset, text, want)
+	}
 }
 
 // transactionRecord compares a record of the topic __transaction_state.
