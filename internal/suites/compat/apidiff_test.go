@@ -8,12 +8,12 @@ import (
 	"testing"
 )
 
-// Apidiff has to be downloaded, so only make lint runs these tests.
+// Apidiff has to be downloaded, so only make apidiff runs these tests.
 var apidiff = flag.String("apidiff", "", "run the apidiff command at this `package@version`")
 
 func needAPIDiff(t *testing.T) {
 	if *apidiff == "" {
-		t.Skip("make lint runs apidiff")
+		t.Skip("make apidiff runs this test")
 	}
 }
 

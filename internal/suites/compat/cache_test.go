@@ -12,6 +12,9 @@ import (
 	"github.com/kgen-go/kgen/internal/testing/gitrepo"
 )
 
+// cacheName is part of the path of every release's source.
+const cacheName = "kgen-compat"
+
 // cachedSource returns a directory with the source of a revision. The path is the same in every
 // run, because go tool ignores -trimpath and would otherwise compile the source again.
 // It contains the commit's hash, because a tag can move, or differ between clones.
@@ -35,7 +38,7 @@ func cacheDir() string {
 		return sharedDir
 	}
 
-	dir := filepath.Join(cache, "kgen-compat")
+	dir := filepath.Join(cache, cacheName)
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return sharedDir
 	}

@@ -87,6 +87,7 @@ func TestCIRunsTestsWithoutRoot(t *testing.T) {
 	}{
 		{"root", "0", "test lint testall", []string{"unprivileged test testall", "make lint"}},
 		{"root, one step", "0", "build testall", []string{"make build", "unprivileged testall"}},
+		{"root, releases compiled once", "0", "testall lint apidiff", []string{"unprivileged testall apidiff", "make lint"}},
 		{"user", "1000", "test lint testall", []string{"make test", "make lint", "make testall"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
