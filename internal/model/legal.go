@@ -24,7 +24,7 @@ const (
 // because a message may be about one. Only the last paragraph of a header needs to match.
 //
 // A space in a pattern also matches a line break, and ^ and $ match at each line.
-var legalNotice = lazyPattern(phrases(
+var legalNotice = lazyPhrases(
 	// Claims.
 	`\bcopyright(ed)?:? ?(\(c\)|©|(19|20)\d\d)`,
 	`(?-i:^(Portions )?(Copyright|COPYRIGHT):? (by |the |[\p{Lu}\[<{$]))`,
@@ -68,12 +68,12 @@ var legalNotice = lazyPattern(phrases(
 	`\bthis schema is (confidential|proprietary)(\.|$)`,
 	`\bunauthori[sz]ed (copying|reproduction|use)\b[^.]*\b(prohibited|forbidden)`,
 	sentenceStart+`do not (copy or |re)?distribute( or \w+)?(\.|\z| outside| without)`,
-)...)
+)
 
 // legalDetail matches a paragraph that continues a notice. Its phrases are also at home in a
 // description, such as "Uploads the LICENSE file", so they count only directly below a
 // [legalNotice] or another such paragraph.
-var legalDetail = lazyPattern(phrases(
+var legalDetail = lazyPhrases(
 	`\b(under|subject to|governed by|terms of|cop(y|ies) of|defined by|accordance with) `+fewWords+`\S*`+knownLicense+`\S* `+fewWords+`licen[cs]e\b`,
 	`(?-i:\b(LICEN[CS]E|COPYING)(\.md|\.txt)?\W? file\b|\b([Ss]ee|in|read) (the )?(\S+ ){0,2}\W*(LICEN[CS]E|COPYING)\b)`,
 	`\b(is|are) provided (by (\S+ ){1,7})?(["'“‘`+"`"+`]+as[- ]is|(?-i:AS[- ]IS))`,
@@ -81,16 +81,15 @@ var legalDetail = lazyPattern(phrases(
 	`\b(contained herein|(prior|express|explicit) written (consent|permission)|unpublished (proprietary|work))\b`,
 	`\bunauthori[sz]ed (copying|reproduction|distribution|disclosure|use,|use of `+thisWork+`)`,
 	`\b(views and conclusions contained in|this notice may not be removed)\b`,
-)...)
+)
 
-// phrases prepares the patterns of [legalNotice] and [legalDetail].
+// lazyPhrases is like [lazyPattern], for the patterns of [legalNotice] and [legalDetail].
 // They ignore case, except where they say otherwise.
-func phrases(patterns ...string) []string {
-	for i, pattern := range patterns {
-		pattern = strings.NewReplacer("[- ]", `[-\s]`, " ", `\s`).Replace(pattern)
-		patterns[i] = "(?im:" + pattern + ")"
-	}
-	return patterns
+func lazyPhrases(phrases ...string) func() *regexp.Regexp {
+	return sync.OnceValue(func() *regexp.Regexp {
+		anySpace := strings.NewReplacer("[- ]", `[-\s]`, " ", `\s`)
+		return regexp.MustCompile("(?im)" + anySpace.Replace(strings.Join(phrases, "|")))
+	})
 }
 
 // lazyPattern returns a regular expression that matches any of the alternatives. It is compiled
