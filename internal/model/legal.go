@@ -29,6 +29,7 @@ var legalNotice = lazyPhrases(
 	`\bcopyright(ed)?:? ?(\(c\)|©|(19|20)\d\d)`,
 	`(?-i:^(Portions )?(Copyright|COPYRIGHT):? (by |the |[\p{Lu}\[<{$]))`,
 	`^©|(©|\(c\)) ?(19|20)\d\d|(?-i:^\(C\) Copyright)`,
+	`\A\(c\) (?-i:(\p{Lu}\S* ){1,4})(19|20)\d\d\b`,
 	`\ball rights reserved\b`,
 	`\bspdx-(license-?identifier|file\w+) ?:`,
 
@@ -59,13 +60,13 @@ var legalNotice = lazyPhrases(
 
 	// Proprietary notices.
 	`\A(?-i:CONFIDENTIAL|PROPRIETARY):|\b(unpublished proprietary|information contained herein)\b`,
-	`\b(proprietary,? (and|&) confidential|confidential,? (and|&) proprietary)( information| property| to|[.,;:]|$)`,
+	`\b(proprietary,? (and|&) confidential|confidential,? (and|&) proprietary)( information| property| to| [-–—] |[.,;:]|$)`,
 	`\A(?-i:(\p{Lu}\S* ){0,4}(Confidential|CONFIDENTIAL|Proprietary|PROPRIETARY))([./]| [-–—] |\z)`,
 	sentenceStart+`(company confidential|proprietary (software|source code) of|not for (re)?distribution)\b`,
 	`\b(government users restricted rights|its trade secrets|retains? all intellectual property|no part of `+thisWork+` may be)\b`,
 	`(?-i:^([\p{Lu}.,]+ ){0,4}(CONFIDENTIAL|PROPRIETARY)$)`,
 	`\b(this|these) (source )?(code|file|material|program|software)s? (is|are|contains?) `+fewWords+`(confidential|proprietary|trade secrets?|property of)\b`,
-	`\bthis schema is (confidential|proprietary)(\.|$)`,
+	`\bthis schema (is (confidential|proprietary)(\.|$| to\b| and\b)|is the (\S+ )?property of|contains (confidential|proprietary) information of)`,
 	`\bunauthori[sz]ed (copying|reproduction|use)\b[^.]*\b(prohibited|forbidden)`,
 	sentenceStart+`do not (copy or |re)?distribute( or \w+)?(\.|\z| outside| without)`,
 )

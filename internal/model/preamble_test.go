@@ -104,6 +104,7 @@ func TestLookalikesAreKept(t *testing.T) {
 		"Extends a warranty.", "A device without warranty.", "The payload is provided as is.",
 		"Confidential clients send this.", "Wraps a proprietary format.", "For internal use only.",
 		"Reports unauthorized use of a token.", "It is (a) new, (b) done or\n(c) lost.",
+		"This schema contains confidential fields.", "It is (a) new, (b) done or\n(c) Lost before 2026.",
 	} {
 		checkPreamble(t, lineComments(text), strings.Split(text, "\n")...)
 	}
@@ -128,6 +129,8 @@ func TestLegalNoticesAreDropped(t *testing.T) {
 		"This Source Code Form is ours.", "Available under the Apache 2.0 license.", "For details, please view the LICENSE file.",
 		"CONFIDENTIAL: internal use only.", "UNPUBLISHED PROPRIETARY WORK OF EXAMPLE, 2026", "This schema is proprietary.",
 		"Released under the GNU GPL v3.", "Released under Apache v2.0", "Example is free software: you can redistribute it.",
+		"This schema is proprietary to Example.", "This schema is the property of Example.", "Proprietary and Confidential - Example",
+		"This schema contains confidential information of Example.", "This schema is confidential and must not be shared.", "(c) Example Inc. 2026",
 		"MIT licensed", "Apache-2.0", "See license.txt.", "Subject to license terms.", "This file may be used under another license.",
 	}
 	forms := map[string]func(text string) string{
