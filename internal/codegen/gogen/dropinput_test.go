@@ -81,6 +81,19 @@ func TestStructsWithDropInput(t *testing.T) {
 	}
 }
 
+func TestDropInputSkipsFieldsInNoValidVersion(t *testing.T) {
+	set := packRequest(t, `{"name": "Boxes", "type": "[]Box", "versions": "0+", "fields": [
+		{"name": "Paint", "type": "bytes", "versions": "0+"},
+		{"name": "Ink", "type": "bytes", "versions": "0"}]}`)
+
+	source := string(generate(t, set, BothSides)[0].Content)
+
+	method := regexp.MustCompile(`(?s)PackRequestBox\) dropInput\(.*?\n}`).FindString(source)
+	if !strings.Contains(method, "m.Paint") || strings.Contains(method, "m.Ink") {
+		t.Errorf("dropInput must clear only Paint:\n%s", method)
+	}
+}
+
 // Each level has two arrays of the next, so 2^12 paths lead to the bytes.
 func TestDropInputGrowsWithTheSchema(t *testing.T) {
 	const levels = 12
