@@ -114,7 +114,22 @@ func runAPIDiff(t *testing.T, dir string, args []string) string {
 	})
 	check(t, err)
 
-	out, err := output(dir, filepath.Join(bin, "apidiff"), append([]string{"-m"}, args...)...)
+	cmd := command(dir, filepath.Join(bin, "apidiff"), append([]string{"-m"}, args...)...)
+	if requiresRelease(dir) {
+		cmd.Env = append(cmd.Env, "GOFLAGS="+goFlags(dir)+typesOnlyFlags())
+	}
+	out, err := outputOf(cmd)
 	check(t, err)
 	return string(out)
+}
+
+// typesOnlyFlags returns additions to GOFLAGS that turn off inlining and debug information, since
+// apidiff compiles packages only for their types. They do not apply to the packages that
+// a release's command imports, which are in the build cache already.
+func typesOnlyFlags() string {
+	var flags strings.Builder
+	for _, tree := range []string{appPath, kgenPath + "/examples", kgenPath + "/gen", kgenPath + "/kapi"} {
+		fmt.Fprintf(&flags, " '-gcflags=%s/...=-l -dwarf=false'", tree)
+	}
+	return flags.String()
 }

@@ -59,7 +59,9 @@ func extract(repository, commit, dir string) error {
 	}
 
 	// Without tests, because apidiff takes a directory with only tests for a public package.
-	data, err := output(repository, "git", "archive", "--format=zip", "-0", commit, "--", ":!*_test.go")
+	// It would also compile their helpers, which users cannot import.
+	data, err := output(repository, "git", "archive", "--format=zip", "-0", commit, "--",
+		":!*_test.go", ":!internal/suites", ":!internal/testing", ":!internal/tools", ":!kapi/internal/fixtures")
 	if err != nil {
 		return err
 	}
