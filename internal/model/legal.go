@@ -30,6 +30,7 @@ var legalNotice = lazyPhrases(
 	`(?-i:^(Portions )?(Copyright|COPYRIGHT):? (by |the |[\p{Lu}\[<{$]))`,
 	`^©|(©|\(c\)) ?(19|20)\d\d|(?-i:^\(C\) Copyright)`,
 	`\A\(c\) (?-i:(\p{Lu}\S* ){1,4})(19|20)\d\d\b`,
+	`\A(\(c\)|property of) `+fewWords+`(?-i:Corp|Corporation|GmbH|Inc|LLC|Ltd)\b`,
 	`\ball rights reserved\b`,
 	`\bspdx-(license-?identifier|file\w+) ?:`,
 
@@ -66,7 +67,8 @@ var legalNotice = lazyPhrases(
 	`\b(government users restricted rights|its trade secrets|retains? all intellectual property|no part of `+thisWork+` may be)\b`,
 	`(?-i:^([\p{Lu}.,]+ ){0,4}(CONFIDENTIAL|PROPRIETARY)$)`,
 	`\b(this|these) (source )?(code|file|material|program|software)s? (is|are|contains?) `+fewWords+`(confidential|proprietary|trade secrets?|property of)\b`,
-	`\bthis schema (is (confidential|proprietary)(\.|$| to\b| and\b)|is the (\S+ )?property of|contains (confidential|proprietary) information of)`,
+	`\bthis schema is (confidential|proprietary)(\.|$| and (must|may) not be)`,
+	`\bthis schema (is (confidential|proprietary) to|is the `+fewWords+`property of|contains ((confidential|proprietary) information|trade secrets) of) (?-i:\p{Lu})`,
 	`\bunauthori[sz]ed (copying|reproduction|use)\b[^.]*\b(prohibited|forbidden)`,
 	sentenceStart+`do not (copy or |re)?distribute( or \w+)?(\.|\z| outside| without)`,
 )

@@ -105,6 +105,7 @@ func TestLookalikesAreKept(t *testing.T) {
 		"Confidential clients send this.", "Wraps a proprietary format.", "For internal use only.",
 		"Reports unauthorized use of a token.", "It is (a) new, (b) done or\n(c) lost.",
 		"This schema contains confidential fields.", "It is (a) new, (b) done or\n(c) Lost before 2026.",
+		"This schema is proprietary to our fork.", "This schema is proprietary and not part of Kafka.", "Property of a topic.",
 	} {
 		checkPreamble(t, lineComments(text), strings.Split(text, "\n")...)
 	}
@@ -130,7 +131,8 @@ func TestLegalNoticesAreDropped(t *testing.T) {
 		"CONFIDENTIAL: internal use only.", "UNPUBLISHED PROPRIETARY WORK OF EXAMPLE, 2026", "This schema is proprietary.",
 		"Released under the GNU GPL v3.", "Released under Apache v2.0", "Example is free software: you can redistribute it.",
 		"This schema is proprietary to Example.", "This schema is the property of Example.", "Proprietary and Confidential - Example",
-		"This schema contains confidential information of Example.", "This schema is confidential and must not be shared.", "(c) Example Inc. 2026",
+		"This schema contains confidential information of Example.", "This schema is confidential and must not be shared.",
+		"This schema contains trade secrets of Example.", "(c) Example & Sons Ltd", "Property of Example, Inc.", "(c) Example 2026",
 		"MIT licensed", "Apache-2.0", "See license.txt.", "Subject to license terms.", "This file may be used under another license.",
 	}
 	forms := map[string]func(text string) string{
