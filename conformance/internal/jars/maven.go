@@ -25,5 +25,9 @@ func Maven(args ...string) ([]byte, error) {
 		return nil, err
 	}
 	defer unlock()
-	return exec.Command("mvn", append([]string{"-q", "-B"}, args...)...).CombinedOutput()
+
+	// Maven exits before the JVM's optimizing compiler pays off. The user's options come last, so they win.
+	cmd := exec.Command("mvn", append([]string{"-q", "-B"}, args...)...)
+	cmd.Env = append(cmd.Environ(), "MAVEN_OPTS=-XX:TieredStopAtLevel=1 "+os.Getenv("MAVEN_OPTS"))
+	return cmd.CombinedOutput()
 }

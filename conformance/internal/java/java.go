@@ -232,7 +232,8 @@ func compiled(jars, source string) (string, error) {
 		return "", err
 	}
 	return classes, once(classes, func(dir string) error {
-		return run("javac", "-cp", jars, "-sourcepath", sourceDir(), "-d", dir, source)
+		// Javac exits before the JVM's optimizing compiler pays off.
+		return run("javac", "-J-XX:TieredStopAtLevel=1", "-cp", jars, "-sourcepath", sourceDir(), "-d", dir, source)
 	})
 }
 
