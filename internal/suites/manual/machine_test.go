@@ -46,6 +46,17 @@ func newMachine(t *testing.T, host string) *machine {
 	)}
 }
 
+// erase deletes the machine's files, including its module cache and what go env -w has set.
+func (m *machine) erase() {
+	m.t.Helper()
+	if err := os.RemoveAll(m.home); err != nil {
+		m.t.Fatal(err)
+	}
+	if err := os.Mkdir(m.home, 0o755); err != nil {
+		m.t.Fatal(err)
+	}
+}
+
 // serve makes tags of a repository the published versions of kgen.
 func (m *machine) serve(repository string, tags ...string) {
 	m.t.Helper()
