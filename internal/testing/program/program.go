@@ -161,10 +161,9 @@ func (m *Module) Build(driver, function string) (string, error) {
 		return "", err
 	}
 
-	// Compiler flags such as -trimpath would rebuild the standard library. Building without
-	// symbols and debug information is faster.
-	err = m.Go("build", "-gcflags=./...=-dwarf=false", "-ldflags=-s -w", "-o", "program", ".")
-	return filepath.Join(m.Dir, "program"), err
+	// Compiler flags such as -trimpath would rebuild the standard library. Linking without
+	// symbols is faster.
+	return filepath.Join(m.Dir, "program"), m.Go("build", "-ldflags=-s -w", "-o", "program", ".")
 }
 
 // Go runs the go command in the module, without access to the network.
