@@ -26,7 +26,7 @@ func Maven(args ...string) ([]byte, error) {
 	}
 	defer unlock()
 
-	// Maven exits before the JVM's optimizing compiler pays off. The user's options come last, so they win.
+	// Maven exits before the JVM's optimizing compiler pays off. The user's MAVEN_OPTS come last and win.
 	cmd := exec.Command("mvn", append([]string{"-q", "-B"}, args...)...)
 	cmd.Env = append(cmd.Environ(), "MAVEN_OPTS=-XX:TieredStopAtLevel=1 "+os.Getenv("MAVEN_OPTS"))
 	return cmd.CombinedOutput()

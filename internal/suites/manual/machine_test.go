@@ -47,6 +47,7 @@ func newMachine(t *testing.T, host string) *machine {
 }
 
 // erase deletes the machine's files, including its module cache and what go env -w has set.
+// It keeps m.env.
 func (m *machine) erase() {
 	m.t.Helper()
 	if err := os.RemoveAll(m.home); err != nil {
