@@ -23,7 +23,7 @@ const (
 	copierTo   = "guide-copier-to"
 )
 
-// The copier in docs/records.md must copy each committed record exactly once. The input is
+// The copier in docs/transactions.md must copy each committed record exactly once. The input is
 // the numbers 0 to 299, in transactions of 50. Each transaction takes 51 offsets, with its marker.
 func TestGuideCopiesExactlyOnce(t *testing.T) {
 	c := newCopyTrial(t)

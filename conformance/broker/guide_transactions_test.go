@@ -29,7 +29,7 @@ var committedValues = []string{
 	"last",
 }
 
-// Kafka's consumer and fetchCommitted in docs/records.md must see only what
+// Kafka's consumer and fetchCommitted in docs/transactions.md must see only what
 // examples/transactions has committed.
 func TestGuideTransactions(t *testing.T) {
 	const topic = "guide-transactions"
@@ -118,7 +118,7 @@ func committedFrom(start int) string {
 var transactionExcerpt = regexp.MustCompile("(?s)<!-- excerpt: examples/transactions/\\S+ -->\n```go\n(.*?)```")
 
 // buildTransactionRecipes compiles testdata/transactions.go.txt with the code that
-// docs/records.md shows, and returns the path of the program. Only the helpers that the
+// docs/transactions.md shows, and returns the path of the program. Only the helpers that the
 // page does not show come from the example.
 func buildTransactionRecipes(t *testing.T) string {
 	read := func(path string) []byte {
@@ -127,7 +127,7 @@ func buildTransactionRecipes(t *testing.T) string {
 		return text
 	}
 	source := read("testdata/transactions.go.txt")
-	for _, excerpt := range transactionExcerpt.FindAllSubmatch(read(root+"/docs/records.md"), -1) {
+	for _, excerpt := range transactionExcerpt.FindAllSubmatch(read(root+"/docs/transactions.md"), -1) {
 		source = append(source, excerpt[1]...)
 	}
 
