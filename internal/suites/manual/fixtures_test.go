@@ -34,7 +34,7 @@ func newFixtures(t *testing.T) *fixtures {
 	}
 
 	f := &fixtures{root: dir, broker: filepath.Join(t.TempDir(), "broker.exe")}
-	f.buildKgen = sync.OnceValue(func() error { return f.build("bin/kgen", "./cmd/kgen") })
+	f.buildKgen = sync.OnceValue(func() error { return f.build("bin/", "./cmd/kgen") }) // kgen.exe on Windows
 	f.buildBroker = sync.OnceValue(func() error { return f.build(f.broker, "./examples/fakebroker/cmd") })
 	f.env, f.installKgen = withPath(gitrepo.Isolated(t, os.Environ()), filepath.Join(dir, "bin")), f.buildKgen
 	if isPublished(t, root) {
@@ -71,8 +71,8 @@ func withPath(env []string, dir string) []string {
 	return append(slices.Clip(env), "PATH="+dir+string(filepath.ListSeparator)+os.Getenv("PATH"))
 }
 
-func (f *fixtures) build(executable, pkg string) error {
-	out, err := exec.Command("go", "-C", f.root, "build", "-o", executable, pkg).CombinedOutput()
+func (f *fixtures) build(output, pkg string) error {
+	out, err := exec.Command("go", "-C", f.root, "build", "-o", output, pkg).CombinedOutput()
 	if err != nil {
 		return fmt.Errorf("go build %s: %w\n%s", pkg, err, out)
 	}
