@@ -24,7 +24,7 @@ func TestStoredVectors(t *testing.T) {
 			if !slices.Contains(rows, row) {
 				columns := strings.Split(row, "\t")
 				item := fmt.Sprintf("kgen-vectors: %s", strings.Join(columns[:3], " "))
-				problems = append(problems, problem{item, "the table lacks the row " + row})
+				problems = append(problems, problem{item: item, now: "the table lacks the row " + row})
 			}
 		}
 		report(t, r, restoreData, problems)
