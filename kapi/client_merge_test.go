@@ -93,7 +93,7 @@ func TestMissingResultIsAnError(t *testing.T) {
 func TestMovingGroupIsListedOnce(t *testing.T) {
 	n := newNetwork()
 	on(n, func(node int32, _ *kafka.ListGroupsRequest, resp *kafka.ListGroupsResponse) error {
-		resp.Groups = []kafka.ListGroupsResponseListedGroup{{GroupId: fmt.Sprint("g", node/2)}}
+		kwire.Add(&resp.Groups).GroupId = fmt.Sprint("g", node/2)
 		return nil
 	})
 

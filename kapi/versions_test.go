@@ -2,6 +2,7 @@ package kapi_test
 
 import (
 	"errors"
+	"fmt"
 	"maps"
 	"strings"
 	"testing"
@@ -13,7 +14,8 @@ import (
 )
 
 func TestPick(t *testing.T) {
-	highest := kafka.NewFetchRequest().Info().HighestStable()
+	info := kafka.NewFetchRequest().Info()
+	highest := info.HighestStable()
 	for _, c := range []struct {
 		theirs, limits kapi.Versions
 		want           int16
@@ -35,7 +37,7 @@ func TestPick(t *testing.T) {
 			nil,
 			0,
 			"FetchRequest: the broker supports versions 0-2, but none of them can be used: " +
-				"the request has versions 4-18: unsupported version",
+				fmt.Sprintf("the request has versions %d-%d: unsupported version", info.Lowest, highest),
 		},
 		{nil, nil, 0, "FetchRequest: the broker does not support this API: unsupported version"},
 	} {
