@@ -2,7 +2,7 @@
 // partition 0 of an existing topic, and aborts the next.
 //
 // The package also has functions for programs that consume, which this command does not
-// call: fetchCommitted reads only committed records, and copyPartition copies them to
+// call: fetchCommitted reads only committed records, and keepCopying copies them to
 // another partition exactly once.
 //
 // It needs Kafka 4.0 or later, with the feature transaction.version at 2. The fake

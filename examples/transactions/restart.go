@@ -1,0 +1,48 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"io"
+	"log"
+	"net"
+	"time"
+
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire/records"
+)
+
+// keepCopying runs copyPartition until ctx is canceled or an error needs a decision.
+func keepCopying(ctx context.Context, config kapi.Config, name string, from, to partition) error {
+	for {
+		err := copyPartition(ctx, config, name, from, to)
+		if ctx.Err() != nil || !shouldRestart(err) {
+			return err
+		}
+		log.Printf("restarting %s: %v", name, err)
+
+		select {
+		case <-time.After(time.Second):
+		case <-ctx.Done():
+			return errors.Join(err, ctx.Err())
+		}
+	}
+}
+
+// shouldRestart reports whether err is a retriable code, a network error or a timeout.
+func shouldRestart(err error) bool {
+	var failure *kerror.Error
+	if errors.As(err, &failure) {
+		return failure.Code.Retriable()
+	}
+	var corrupt *records.Error // can wrap a decompressor's io.ErrUnexpectedEOF
+	if errors.As(err, &corrupt) {
+		return false
+	}
+
+	// A broker that shuts down closes its connections, and that is not a net.Error.
+	closed := errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF)
+	var netErr net.Error // includes context.DeadlineExceeded
+	return closed || errors.As(err, &netErr)
+}
