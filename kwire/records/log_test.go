@@ -189,6 +189,51 @@ func TestScan(t *testing.T) {
 	}
 }
 
+func TestScanPassesResponsesWithoutRecords(t *testing.T) {
+	// batch returns a batch that ends at last, even if its records end earlier.
+	batch := func(options records.BuilderOptions, last int64, recs ...records.Record) []byte {
+		b, err := records.NewBuilder(nil, &options)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, rec := range recs {
+			if err := b.Append(rec); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if err := b.SetLastOffset(last); err != nil {
+			t.Fatal(err)
+		}
+		data, err := b.Finish()
+		if err != nil {
+			t.Fatal(err)
+		}
+		return data
+	}
+	control := records.BuilderOptions{BaseOffset: 10, Producer: &records.Producer{ID: 7}, Transactional: true, Control: true}
+	afterGap := batch(records.BuilderOptions{BaseOffset: 20}, 20, records.Record{})
+
+	for name, responses := range map[string]map[int64][]byte{
+		"marker":                    {10: batch(control, 10, records.EndTxnMarker{Type: records.Commit}.Record(0)), 11: afterGap},
+		"empty batch":               {10: batch(records.BuilderOptions{BaseOffset: 10}, 14), 15: afterGap},
+		"gap at the end of a batch": {10: batch(records.BuilderOptions{BaseOffset: 9}, 14, records.Record{}), 15: afterGap},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var got []int64
+			for rec, err := range records.Scan(10, func(offset int64) ([]byte, error) { return responses[offset], nil }) {
+				if err != nil {
+					t.Fatal(err)
+				}
+				got = append(got, rec.Offset)
+			}
+
+			if want := []int64{20}; !slices.Equal(got, want) {
+				t.Errorf("got the offsets %v, want %v", got, want)
+			}
+		})
+	}
+}
+
 // Scan must return the records before a corrupt batch, and then one error.
 func TestScanCorrupt(t *testing.T) {
 	data := bytes.Join(batches(t, 1, 1), nil)
