@@ -57,3 +57,23 @@ func TestLoadWindowsZip(t *testing.T) {
 	checkLoad(t, "backslash.zip!p/*.json", "backslash.zip!p/A.json")
 	checkLoad(t, "cp437.zip", "cp437.zip!p/A.json")
 }
+
+// A backslash separates directories, unless the path finds files as it is written.
+func TestLoadArchivePathWithBackslashes(t *testing.T) {
+	jar := zipOf(t, entry{"s/t/A.json", aSchema}, entry{"[s]/B.json", aSchema})
+	writeFiles(t, map[string]string{
+		"a.jar": jar,
+		"a.tar": tarOf(t, entry{"lib/a.jar", jar}, entry{`s\C.json`, aSchema}, entry{"s/C.json", aSchema}),
+	})
+
+	for _, test := range []struct{ name, source, want string }{
+		{"directory", `a.jar!s\t`, "a.jar!s/t/A.json"},
+		{"trailing separator", `a.jar!s\t\`, "a.jar!s/t/A.json"},
+		{"pattern", `a.jar!s\t\*.json`, "a.jar!s/t/A.json"},
+		{"nested archive", `a.tar!lib\a.jar!s\t`, "a.tar!lib/a.jar!s/t/A.json"},
+		{"escape in a pattern", `a.jar!\[s]/*.json`, "a.jar![s]/B.json"},
+		{"part of a name", `a.tar!s\C.json`, `a.tar!s\C.json`},
+	} {
+		t.Run(test.name, func(t *testing.T) { checkLoad(t, test.source, test.want) })
+	}
+}

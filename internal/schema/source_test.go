@@ -31,7 +31,7 @@ func TestParseSource(t *testing.T) {
 
 // The text of a source must denote the same source.
 func FuzzParseSource(f *testing.F) {
-	for _, seed := range []string{"a.jar!b", "../v1:s", "main@{1:2}:./s", "embedded:kafka"} {
+	for _, seed := range []string{"a.jar!b", "../v1:s", "main@{1:2}:./s", "embedded:kafka", `..\v1:.\s`} {
 		f.Add(seed)
 	}
 	dir := filepath.Join(f.TempDir(), "missing") // so that no path leads to a file

@@ -69,8 +69,7 @@ func extract(tarball *tar.Reader, named string) (fs.FS, error) {
 		}
 
 		name := entryPath(header.Name)
-		matches, _ := path.Match(named, name)
-		isNamed := name == named || matches
+		isNamed := denotes(named, name) || denotes(fromWindowsPath(named), name)
 		mayHaveSchemas := isSchema(name) || isClientJar(name)
 		wanted := isNamed || mayHaveSchemas || header.Typeflag == tar.TypeSymlink
 		if !wanted || header.Typeflag == tar.TypeDir || strings.Count(name, "/") > maxSearchDepth {
@@ -110,6 +109,12 @@ func extract(tarball *tar.Reader, named string) (fs.FS, error) {
 			root.add(name, fs.ModeIrregular, nil)
 		}
 	}
+}
+
+// denotes reports whether pattern is name or matches it.
+func denotes(pattern, name string) bool {
+	matches, _ := path.Match(pattern, name)
+	return pattern == name || matches
 }
 
 // inMemory returns an open function for a file with the given content.
