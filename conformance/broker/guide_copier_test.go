@@ -2,7 +2,6 @@ package broker_test
 
 import (
 	"fmt"
-	"os/exec"
 	"strings"
 	"testing"
 	"time"
@@ -10,10 +9,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/conformance/internal/cluster"
-	"github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/kapi"
-	"github.com/kgen-go/kgen/kenum"
-	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
@@ -104,68 +99,21 @@ func numbers(start, end int) []string {
 }
 
 // A copyTrial has the topics of a copier, and the program that fills and copies them.
-type copyTrial struct {
-	t       *testing.T
-	broker  broker
-	cluster *kapi.Cluster
-	program string
-}
+type copyTrial struct{ transactionWriter }
 
 func newCopyTrial(t *testing.T) copyTrial {
 	b := theBroker(t)
-	c := b.connect(t)
 	b.topic(t, b.dial(t), copierFrom)
 	b.topic(t, b.dial(t), copierTo)
+	committedOffsets(t, b.connect(t), copierName) // waits for the group coordinator
 
-	// A new broker can take longer to start its coordinators than the program waits.
-	_, err := kapi.Ask(t.Context(), c, initProducerID(kwire.StringOf(copierName)))
-	must(t, "waiting for the transaction coordinator", err)
-	committedOffsets(t, c, copierName)
-
-	return copyTrial{t: t, broker: b, cluster: c, program: buildTransactionRecipes(t)}
+	return copyTrial{b.newTransactionWriter(t, copierFrom)}
 }
 
 // start runs a command of the program that copies.
 func (c copyTrial) start(command string) *stepper {
 	c.t.Helper()
 	return c.broker.startStepper(c.t, c.program, command, copierName, copierFrom, copierTo)
-}
-
-// write adds a transaction to the input, and waits for its marker.
-func (c copyTrial) write(outcome string, values []string) {
-	c.t.Helper()
-	cmd := exec.CommandContext(c.t.Context(), c.program, c.broker.Addr, "write", copierFrom, outcome)
-	cmd.Stdin = strings.NewReader(strings.Join(values, " "))
-	if out, err := cmd.CombinedOutput(); err != nil {
-		c.t.Fatalf("writing the input: %v\n%s", err, out)
-	}
-	c.awaitMarkers(copierFrom)
-}
-
-// awaitMarkers waits until a topic has no open transaction.
-func (c copyTrial) awaitMarkers(topic string) {
-	c.t.Helper()
-	must(c.t, "waiting for markers", cluster.Within(func() error {
-		stable := c.end(topic, kenum.IsolationLevelReadCommitted)
-		if end := c.end(topic, kenum.IsolationLevelReadUncommitted); stable < end {
-			return fmt.Errorf("%s is stable up to %d, but ends at %d", topic, stable, end)
-		}
-		return nil
-	}))
-}
-
-// end returns the end of a topic, as consumers with an isolation level see it.
-func (c copyTrial) end(topic string, level kenum.IsolationLevel) int64 {
-	c.t.Helper()
-	req := kafka.NewListOffsetsRequest()
-	req.ReplicaId, req.IsolationLevel = -1, int8(level)
-	asked := kwire.Add(&req.Topics)
-	asked.Name = topic
-	kwire.Add(&asked.Partitions).Timestamp = int64(kenum.OffsetSpecLatest)
-
-	resp, err := kapi.Ask(c.t.Context(), c.cluster, req)
-	must(c.t, "ListOffsets", err)
-	return resp.Topics[0].Partitions[0].Offset
 }
 
 // outputBatches describes all that the copier wrote: each batch by its first and last value,
