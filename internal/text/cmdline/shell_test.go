@@ -11,14 +11,17 @@ import (
 
 func TestForShell(t *testing.T) {
 	tests := map[string]struct{ word, want string }{
-		"path":             {"../größe/a_b-1.jar", "../größe/a_b-1.jar"},
-		"list":             {"Fetch=4+,main:schemas", "Fetch=4+,main:schemas"},
-		"empty":            {"", `""`},
-		"space":            {"my schemas", `"my schemas"`},
-		"pattern":          {"Fetch*.json", `"Fetch*.json"`},
-		"leading equals":   {"=ls", `"=ls"`},
-		"exclamation mark": {"fork.zip!protocol", "'fork.zip!protocol'"},
-		"both quotes":      {`it's "a"`, `'it'\''s "a"'`},
+		"path":               {"../größe/a_b-1.jar", "../größe/a_b-1.jar"},
+		"list":               {"Fetch=4+,main:schemas", "Fetch=4+,main:schemas"},
+		"empty":              {"", `""`},
+		"space":              {"my schemas", `"my schemas"`},
+		"pattern":            {"Fetch*.json", `"Fetch*.json"`},
+		"leading equals":     {"=ls", `"=ls"`},
+		"exclamation mark":   {"fork.zip!protocol", "'fork.zip!protocol'"},
+		"control characters": {"a\x1b[m\n", `$'a\x1b[m\x0a'`},
+		"text direction":     {"\u202e", `$'\xe2\x80\xae'`},
+		"invalid UTF-8":      {"\x9b", `$'\x9b'`},
+		"both quotes":        {`it's "a"`, `'it'\''s "a"'`},
 	}
 
 	for name, test := range tests {
@@ -34,7 +37,7 @@ func TestShellsSplitTheLine(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("for Unix")
 	}
-	words := []string{"", "{a,b}", "[a]", "it's!x"}
+	words := []string{"", "{a,b}", "[a]", "it's!x", "a\x1bb", "\tit's!x\\n$HOME", "größe\u200c"}
 	for c := ' '; c <= '~'; c++ {
 		words = append(words, string(c), string(c)+"ls", "shell"+string(c)+"go")
 	}

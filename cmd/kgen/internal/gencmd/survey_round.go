@@ -12,7 +12,6 @@ package gencmd
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
@@ -101,6 +100,6 @@ func (c *candidate) failureSpoilsRound(earlier []*candidate) bool {
 
 func (s *survey) announce(c *candidate) {
 	if s.format != base.FormatJSON { // keep the output valid JSON Lines
-		fmt.Fprintf(s.std.Err, "kgen: %s: running in a copy of the repository: %s\n", c.Pos(), printable.Line(c.Command()))
+		notef(s.std, "kgen: %s: running in a copy of the repository: %s", c.Pos(), printable.Line(c.Command()))
 	}
 }
