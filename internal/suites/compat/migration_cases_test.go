@@ -3,6 +3,7 @@ package compat
 import (
 	"encoding/json"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -85,7 +86,7 @@ func TestMigrationOfMessages(t *testing.T) {
 		"removal beside an unrelated new field": {
 			json:    `{"Force": true}`,
 			bytes:   "01",
-			renames: []rename{{path + "Force", noSuccessor}},
+			renames: []rename{{noOldKey, path + "PartitionIndex"}},
 			want: map[string]string{
 				"JSON key " + path + "Force: removed": "needs a step",
 				"bytes of OffsetDeleteRequest v0":     "needs a step",
@@ -108,11 +109,35 @@ func TestMigrationOfMessages(t *testing.T) {
 	}
 }
 
+func TestValueUnderTheKeyOfAnotherFieldFails(t *testing.T) {
+	for name, key := range map[string]string{
+		"another field has taken the name": "GroupInstanceId",
+		"wrong new key":                    "Member",
+	} {
+		t.Run(name, func(t *testing.T) {
+			stored := storedMessage{
+				Message: "PingRequest",
+				Bytes:   "0001" + "67" + "00000007" + "0001" + "6d",
+				JSON:    json.RawMessage(`{"GroupId": "g", "GenerationId": 7, "` + key + `": "m"}`),
+			}
+			listed := []rename{{"PingRequest", "HeartbeatRequest"}, {"HeartbeatRequest.Member", "GroupInstanceId"}}
+
+			got := verdicts(stored.problems(firstForm, listed))
+
+			want := map[string]string{"JSON key HeartbeatRequest.MemberId: not stored": "fails"}
+			if diff := cmp.Diff(want, got); diff != "" {
+				t.Errorf("problems (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
 func TestMigrationOfDecodeOutput(t *testing.T) {
 	call := func(header, body string) string {
 		return `{"response":{"body":` + body + `,"header":` + header + `,"message":"HeartbeatResponse","version":0}}` + "\n"
 	}
 	current := call(`{"correlationId":1}`, `{"errorCode":27}`)
+	withTags := call(`{"correlationId":1}`, `{"errorCode":27,"_unknownTaggedFields":[]}`)
 
 	for name, test := range map[string]struct {
 		stored, migrated string
@@ -123,6 +148,17 @@ func TestMigrationOfDecodeOutput(t *testing.T) {
 			stored:   call(`{"id":1}`, `{"code":27}`),
 			migrated: current,
 			renames:  []rename{{"ResponseHeader.Id", "CorrelationId"}, {"HeartbeatResponse.Code", "ErrorCode"}},
+			want:     map[string]string{},
+		},
+		"renamed message": {
+			stored:   strings.Replace(call(`{"correlationId":1}`, `{"code":27}`), "Heartbeat", "Ping", 1),
+			migrated: current,
+			renames:  []rename{{"PingResponse", "HeartbeatResponse"}, {"HeartbeatResponse.Code", "ErrorCode"}},
+			want:     map[string]string{},
+		},
+		"unknown tags": {
+			stored:   withTags,
+			migrated: withTags,
 			want:     map[string]string{},
 		},
 		"unlisted rename": {

@@ -21,7 +21,7 @@ var bareBodies = map[string]struct {
 }
 
 // migrateFiles migrates the output of kgen decode and the input of kgen encode in a module. It
-// returns the names of the files that it has rewritten, and a problem for each deleted key.
+// returns the names of the files that it has rewritten, and the problems with their keys.
 func migrateFiles(t *testing.T, dir string, renames []rename) (rewritten []string, lost []problem) {
 	t.Helper()
 	names, err := fs.Glob(os.DirFS(dir), "*.json")
@@ -61,7 +61,13 @@ func (m *migration) applyToOutput(t *testing.T, value any) {
 	m.applyToOutput(t, object["request"])
 	m.applyToOutput(t, object["response"])
 
-	name, _ := object["message"].(string)
+	storedName, _ := object["message"].(string)
+	name := currentName(storedName, m.renames)
+	if name != storedName {
+		object["message"] = name
+		m.hasRenamed = true
+	}
+
 	schema := messages.Schema(name)
 	if schema == nil {
 		return // not one of Kafka's messages

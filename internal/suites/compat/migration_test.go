@@ -37,12 +37,17 @@ func (d dialect) key(name string) string {
 	return name
 }
 
-// expects reports whether a message that was stored in the given version should have a key for f.
+// expects reports whether a message that was stored in the given version would have a key for f,
+// if f existed then.
 func (d dialect) expects(f *model.Field, version int16) bool {
 	if d == kafkaJSON {
-		return f.Versions.Contains(version) && !f.Tagged.Contains(version)
+		return isAlwaysEncoded(f, version)
 	}
 	return f.Versions.Low <= version // a later version may be newer than the data
+}
+
+func isAlwaysEncoded(f *model.Field, version int16) bool {
+	return f.Versions.Contains(version) && !f.Tagged.Contains(version)
 }
 
 // A migration edits parsed messages in place, and records what it did.
@@ -51,7 +56,7 @@ type migration struct {
 	dialect dialect
 
 	hasRenamed bool
-	lost       []problem // one for each key that it deleted
+	lost       []problem // one for each key that has no field, or the reverse
 }
 
 // apply migrates the body of a message.
@@ -75,29 +80,50 @@ func (m *migration) applyToStruct(value any, path string, s *model.Struct, versi
 	m.renameKeys(object, path)
 
 	fields := map[string]*model.Field{}
-	var unfilled []string
 	for _, f := range s.Fields {
-		if f.Versions.Empty() {
-			continue
-		}
-		name := gogen.FieldName(f.Name)
-		fields[name] = f
-		if _, isStored := object[m.dialect.key(name)]; !isStored && m.dialect.expects(f, version) {
-			unfilled = append(unfilled, name)
+		if !f.Versions.Empty() {
+			fields[gogen.FieldName(f.Name)] = f
 		}
 	}
+	unfilled := m.unfilled(object, path, fields, version)
 
+	hasLostKey := false
 	for _, key := range slices.Sorted(maps.Keys(object)) {
 		name := gogen.FieldName(key)
 		switch f := fields[name]; {
-		case key == "UnknownTags":
+		case key == "UnknownTags" || key == "_unknownTaggedFields":
 		case f == nil:
 			delete(object, key)
-			m.lost = append(m.lost, m.lostKey(path+"."+name, unfilled))
+			hasLostKey = true
+			m.lost = append(m.lost, lostKey(path+"."+name, unfilled))
 		case f.Type.Inner() != nil:
 			m.applyToStruct(object[key], path+"."+name, f.Type.Inner(), version)
 		}
 	}
+
+	// A rename loses no key if another field has taken the old name.
+	for _, name := range unfilled {
+		if !hasLostKey && isAlwaysEncoded(fields[name], version) {
+			m.lost = append(m.lost, problem{
+				item:      "JSON key " + path + "." + name + ": not stored",
+				now:       "list it in renames_test.go, with its old key or with noOldKey",
+				losesData: true,
+			})
+		}
+	}
+}
+
+// unfilled returns the names of the fields that should have a key in object, and do not.
+func (m *migration) unfilled(object map[string]any, path string, fields map[string]*model.Field, version int16) []string {
+	var names []string
+	for _, name := range slices.Sorted(maps.Keys(fields)) {
+		_, isStored := object[m.dialect.key(name)]
+		isNew := slices.Contains(m.renames, rename{noOldKey, path + "." + name})
+		if !isStored && !isNew && m.dialect.expects(fields[name], version) {
+			names = append(names, name)
+		}
+	}
+	return names
 }
 
 // renameKeys applies the renames for the struct at path. An object that has the new key is
@@ -105,7 +131,7 @@ func (m *migration) applyToStruct(value any, path string, s *model.Struct, versi
 func (m *migration) renameKeys(object map[string]any, path string) {
 	for _, r := range m.renames {
 		name, isInside := strings.CutPrefix(r.old, path+".")
-		if !isInside || r.new == noSuccessor {
+		if !isInside {
 			continue
 		}
 
@@ -119,10 +145,9 @@ func (m *migration) renameKeys(object map[string]any, path string) {
 	}
 }
 
-// lostKey describes a stored key that no field has. It counts as renamed if its struct has
-// unfilled fields, which are those that should have a key and do not.
-func (m *migration) lostKey(path string, unfilled []string) problem {
-	if len(unfilled) == 0 || slices.Contains(m.renames, rename{path, noSuccessor}) {
+// lostKey describes a stored key that no field has. It counts as renamed if its struct has unfilled fields.
+func lostKey(path string, unfilled []string) problem {
+	if len(unfilled) == 0 {
 		return problem{item: "JSON key " + path + ": removed", now: "the schema has no such field"}
 	}
 	return problem{

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -101,12 +102,12 @@ func valueDifference(path string, before, after any) string {
 		if !ok {
 			return fmt.Sprintf("%s is no longer an object", path)
 		}
-		for key, value := range before {
+		for _, key := range slices.Sorted(maps.Keys(before)) {
 			now, found := object[key]
 			if !found {
 				return fmt.Sprintf("%s.%s is missing", path, key)
 			}
-			if d := valueDifference(path+"."+key, value, now); d != "" {
+			if d := valueDifference(path+"."+key, before[key], now); d != "" {
 				return d
 			}
 		}

@@ -1,17 +1,28 @@
 package compat
 
-// renames lists the fields that Kafka has renamed since a release stored them, oldest first.
-// The tests apply it to stored JSON, as users must. An entry looks like this:
+// renames lists the fields and messages that Kafka has renamed since a release stored them, oldest
+// first. The tests apply it to stored JSON, as users must. Entries look like these:
 //
 //	{old: "FetchRequest.Topics.Partitions.Partition", new: "PartitionIndex"},
+//	{old: "ListOffsetRequest", new: "ListOffsetsRequest"},
+//	{old: noOldKey, new: "FetchRequest.Topics.Priority"},
 var renames = []rename{}
 
-// A rename changes a key in every form of JSON. Both keys are spelled as in Go.
+// A rename changes a name in every form of JSON. Keys are spelled as in Go.
 type rename struct {
-	old string // the message, the current names of the enclosing fields, and the old key
-	new string // the new key alone, or noSuccessor
+	old string // the old name, after the current names of the message and fields that enclose it
+	new string // the new name alone; with noOldKey, the whole path
 }
 
-// noSuccessor states that Kafka removed a field, although it added another one to the same
-// struct and versions. Like any removal, it needs an upgrade step too.
-const noSuccessor = "none"
+// noOldKey states that a field is not a renamed one, although Kafka added it to a stored version.
+const noOldKey = "none"
+
+// currentName returns the name that a stored message has now.
+func currentName(message string, renames []rename) string {
+	for _, r := range renames {
+		if r.old == message {
+			message = r.new
+		}
+	}
+	return message
+}
