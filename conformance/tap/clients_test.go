@@ -150,6 +150,8 @@ func workConsole(t *testing.T, address string, side *recorder) {
 
 	run("", "TopicCommand", "--create", "--topic", "console",
 		"--partitions", fmt.Sprint(partitions), "--replication-factor", fmt.Sprint(nodes))
+	awaitLeaders(t, "console")
+
 	want := values("console")
 	// The producer does not wait for full batches, so each line becomes a batch
 	// for another partition.

@@ -162,22 +162,33 @@ func createTopic(t *testing.T, name string) {
 		{Name: name, NumPartitions: partitions, ReplicationFactor: nodes},
 	}
 
-	for i, broker := range kafkas.Brokers {
-		conn, err := kapi.Dial(t.Context(), broker.Addr, "test")
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer conn.Close()
+	conn := dial(t, kafkas.Brokers[0])
+	if _, err := kapi.Call(conn, req); err != nil {
+		t.Fatal(err)
+	}
+	awaitLeaders(t, name)
+}
 
-		if i == 0 {
-			if _, err := kapi.Call(conn, req); err != nil {
-				t.Fatal(err)
-			}
-		}
+// awaitLeaders waits until each broker serves its share of a new topic's partitions.
+func awaitLeaders(t *testing.T, name string) {
+	t.Helper()
+	for _, broker := range kafkas.Brokers {
+		conn := dial(t, broker)
 		if err := cluster.Within(func() error { return checkLeader(conn, name) }); err != nil {
 			t.Fatal(err)
 		}
 	}
+}
+
+// dial connects to a broker directly, so that nothing is recorded.
+func dial(t *testing.T, broker *cluster.Broker) *kapi.Conn {
+	t.Helper()
+	conn, err := kapi.Dial(t.Context(), broker.Addr, "test")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { conn.Close() })
+	return conn
 }
 
 // checkLeader returns an error unless a broker serves its share of a topic's partitions.

@@ -304,8 +304,18 @@ func AwaitTopics(ctx context.Context, c *kapi.Cluster, topics ...string) error {
 	})
 }
 
+const consoleProducer = "org.apache.kafka.tools.ConsoleProducer"
+
 // Tool runs the main class of one of Kafka's tools and returns its output.
+//
+// Before you run the console producer, wait until the leaders serve its topic. Otherwise it
+// drops the records within a second, and still succeeds.
 func Tool(ctx context.Context, in io.Reader, class string, args ...string) (string, error) {
+	if class == consoleProducer {
+		// By default, it hangs up on a broker that needs more than 1.5 seconds.
+		args = append([]string{"--request-timeout-ms", fmt.Sprint(Patience.Milliseconds())}, args...)
+	}
+
 	cmd, err := java.Command(ctx, "256m", class, args...)
 	if err != nil {
 		return "", err
