@@ -6,6 +6,7 @@ import (
 	"errors"
 
 	"github.com/kgen-go/kgen/internal/testing/workload"
+	"github.com/kgen-go/kgen/interop/bench/traffic"
 )
 
 // A Codec has the operations of one library for one case. Its message was
@@ -45,6 +46,18 @@ type Peer struct {
 	// LoadByKey is like Load for any request or response. It creates messages through the
 	// library's table of API keys, and sets only Encode, EncodeNew and Decode. It may be nil.
 	LoadByKey func(c workload.Case) (Codec, error)
+	// NewReplayer returns a Replayer with empty slots. It may be nil.
+	NewReplayer func(slots int) Replayer
+}
+
+// A Replayer handles the bodies of recorded frames. It keeps its messages in numbered slots.
+type Replayer interface {
+	// Decode decodes f into a new message, and stores that in a slot.
+	Decode(slot int, f *traffic.Frame) error
+	// DecodeAgain decodes f into the message in a slot, which must have the type of f.
+	DecodeAgain(slot int, f *traffic.Frame) error
+	// Encode appends the message in a slot, which must have been decoded from f.
+	Encode(dst []byte, slot int, f *traffic.Frame) []byte
 }
 
 // Sink stores decoded values, so that the compiler allocates them on the heap

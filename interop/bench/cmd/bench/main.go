@@ -5,13 +5,14 @@
 //	go run ./bench/cmd/bench [flags]
 //
 // By default it measures every operation of every codec. Two modes measure only
-// the data path, and the main operations against kmsg. They run as many passes
-// as fit in the time of -limit, including the build:
+// the recorded traffic, the data path, and the main operations against kmsg. They
+// run as many passes as fit in the time of -limit, including the build:
 //
 //	-quick    takes short samples, for rough figures
 //	-publish  runs at least ten passes. It also measures kapi, and rewrites the
 //	          tables in docs/performance.md and bench/README.md
 //
+// -traffic restricts a run, and what it publishes, to the recorded traffic.
 // bench/README.md says how long each mode takes.
 //
 // Every run saves its samples in bench/samples-TIME.out after each pass. benchstat
@@ -61,16 +62,20 @@ type options struct {
 	from      string
 	out       string
 	publish   bool
+	traffic   bool
 	limit     time.Duration // for the whole run; 0 means none
 }
 
-// These are the flags that -quick and -publish imply.
+// These are the flags that -quick, -publish and -traffic imply.
 var (
 	quickFlags   = []string{"-bench", mainBenchmarks, "-passes=100", "-benchtime=10ms", "-limit=2m"}
 	publishFlags = []string{"-bench", mainBenchmarks, "-passes=100", "-benchtime=50ms", "-limit=20m"}
+	trafficFlags = []string{"-bench", trafficBenchmarks, "-passes=100", "-benchtime=50ms", "-limit=4m"}
 )
 
-const mainBenchmarks = `^Benchmark(Consume|Produce|Check|AllAPIs)$|` +
+const trafficBenchmarks = `^BenchmarkTraffic`
+
+const mainBenchmarks = trafficBenchmarks + `|^Benchmark(Consume|Produce|Check|AllAPIs)$|` +
 	`^Benchmark(Decode(Alias|Reused|Resized)?|Encode(New)?|Find|Change)$/././=(kgen|kmsg|before|decode-again)`
 
 // minPasses is the number of passes that a published figure needs.
@@ -89,15 +94,21 @@ func parseFlags(args []string) (options, error) {
 	flags.StringVar(&o.out, "out", "", "write the results to this `file` instead of bench/RESULTS.md")
 	flags.DurationVar(&o.limit, "limit", 0, "skip the passes that would end later than this after the start")
 	flags.BoolVar(&o.publish, "publish", false, "rewrite the tables in docs/performance.md and bench/README.md")
+	flags.BoolVar(&o.traffic, "traffic", false, "measure only the recorded traffic; with -publish, rewrite only its table")
 	quick := flags.Bool("quick", false, "measure only the main operations, with short samples")
 	if err := flags.Parse(args); err != nil {
 		return o, err
 	}
 
 	var implied []string
-	if *quick {
+	switch {
+	case *quick && o.traffic:
+		implied = slices.Concat(quickFlags, []string{"-bench", trafficBenchmarks})
+	case *quick:
 		implied = quickFlags
-	} else if o.publish {
+	case o.traffic:
+		implied = trafficFlags
+	case o.publish:
 		implied = publishFlags
 	}
 	if err := flags.Parse(slices.Concat(implied, args)); err != nil { // explicit flags win
@@ -148,14 +159,14 @@ func run(args []string, progress io.Writer) error {
 	}
 	fmt.Printf("\n%s\nAll results are in %s, and the samples in %s.\n", summary(res), o.out, o.from)
 
-	if o.publish {
-		return publish(
-			filepath.Join(dir, "..", "docs", "performance.md"),
-			filepath.Join(dir, "bench", "README.md"),
-			res,
-		)
+	if !o.publish {
+		return nil
 	}
-	return nil
+	performance := filepath.Join(dir, "..", "docs", "performance.md")
+	if o.traffic {
+		return publishTraffic(performance, res)
+	}
+	return publish(performance, filepath.Join(dir, "bench", "README.md"), res)
 }
 
 // goCommand runs the go command in dir and returns its output.

@@ -144,7 +144,8 @@ func (s suite) run(dir string, pass int, o options) ([]byte, error) {
 		"GOMAXPROCS=1", "GOGC=100", "GODEBUG=madvdontneed=0",
 		fmt.Sprintf("KGEN_BENCH_PASS=%d", pass))
 	out, err := cmd.CombinedOutput()
-	if err != nil || !o.publish {
+	needsRequests := o.publish && !o.traffic
+	if err != nil || !needsRequests {
 		return out, err
 	}
 

@@ -9,7 +9,7 @@ import (
 
 // headlineTables returns the tables of docs/performance.md.
 func headlineTables(res results) []*table {
-	return []*table{pathTable(res, "consume", consume), produceTable(res), messagesTable(res, bothKmsg...)}
+	return []*table{trafficTable(res), pathTable(res, "consume", consume), produceTable(res), messagesTable(res, bothKmsg...)}
 }
 
 // secondaryTables returns the tables of bench/README.md, except those of single workloads.
@@ -31,22 +31,37 @@ func summaryTables(res results) []*table {
 
 // publish rewrites the measured parts of the performance page and of the benchmark's README.
 func publish(performance, readme string, res results) error {
+	headlines := headlineTables(res)
+	details := append(secondaryTables(res), batchesTable(res), smallTable(res), largeTable(res))
+	if err := checkPublishable(res, slices.Concat(headlines, details)...); err != nil {
+		return err
+	}
+
+	if err := rewrite(performance, join(headlines...)+trafficConditions(res)); err != nil {
+		return err
+	}
+	return rewrite(readme, join(details...)+conditions(res))
+}
+
+// publishTraffic rewrites only the table of recorded traffic, and its conditions.
+func publishTraffic(performance string, res results) error {
+	t := trafficTable(res)
+	if err := checkPublishable(res, t); err != nil {
+		return err
+	}
+	return rewrite(performance, join(t)+trafficConditions(res))
+}
+
+func checkPublishable(res results, tables ...*table) error {
 	if res.passes < minPasses {
 		return fmt.Errorf("cannot publish: got %d passes, want at least %d", res.passes, minPasses)
 	}
-
-	headlines := headlineTables(res)
-	details := append(secondaryTables(res), batchesTable(res), smallTable(res), largeTable(res))
-	for _, t := range slices.Concat(headlines, details) {
+	for _, t := range tables {
 		if !t.isComplete() {
 			return fmt.Errorf("cannot publish: the table %q lacks figures", t.headings[0])
 		}
 	}
-
-	if err := rewrite(performance, join(headlines...)+conditions(res)); err != nil {
-		return err
-	}
-	return rewrite(readme, join(details...)+unevenConditions(res)+"\n"+conditions(res))
+	return nil
 }
 
 // rewrite keeps the prose of a page. Each paragraph of measured replaces the one that starts

@@ -1,10 +1,6 @@
 package main
 
-import (
-	"fmt"
-
-	"github.com/kgen-go/kgen/internal/testing/workload"
-)
+import "github.com/kgen-go/kgen/internal/testing/workload"
 
 // unevenTable has the messages whose topics differ in size. They are in no mean.
 func unevenTable(res results) *table {
@@ -26,12 +22,6 @@ func unevenTable(res results) *table {
 		)
 	}
 	return t
-}
-
-// unevenConditions returns a paragraph for the table, which can come from a run of its own.
-func unevenConditions(res results) string {
-	c := res.conditions
-	return fmt.Sprintf("These figures are from %d passes on %s, with %s on %s.\n", res.passes, c["date"], c["go"], c["cpu"])
 }
 
 // unevenCases returns the cases without their bytes, which the table does not need.

@@ -6,5 +6,5 @@ import (
 )
 
 func init() {
-	peers = append(peers, peer.Peer{Name: "before", Load: before.Load, LoadByKey: before.LoadByKey})
+	peers = append(peers, peer.Peer{Name: "before", Load: before.Load, LoadByKey: before.LoadByKey, NewReplayer: before.NewReplayer})
 }

@@ -10,7 +10,7 @@ import (
 
 func init() {
 	peers = append(peers,
-		peer.Peer{Name: "kmsg-1.14", Load: kmsg114peer.Load, LoadByKey: kmsg114peer.LoadByKey},
+		peer.Peer{Name: "kmsg-1.14", Load: kmsg114peer.Load, LoadByKey: kmsg114peer.LoadByKey, NewReplayer: kmsg114peer.NewReplayer},
 		peer.Peer{Name: "sarama", Load: saramapeer.Load},
 	)
 	clients = append(clients, saramapeer.Client, datapath.Client{Name: "franz-go-producer", Produce: kgopeer.Produce})
