@@ -72,6 +72,7 @@ type side struct {
 	// What could not be read.
 	gap       *gap      // the last gap, until it is reported
 	gapEnd    time.Time // when the bytes after the last gap were captured
+	endsInGap bool      // the capture lacks the last bytes
 	gaps      int       // number of gaps so far, including data dropped to save memory
 	discarded int       // bytes outside complete frames, except those that a gap accounts for
 	orphans   orphanRun // the responses among the discarded bytes

@@ -166,7 +166,7 @@ func (c *conversation) reportAnswered(call *Call, r response) {
 func (c *conversation) reportUnanswered(call *Call, why Outcome) {
 	// A request that was held back gets a later number, but keeps its time.
 	sentBeforeGap := call.number <= c.requestsAtResponseGap || call.Time.Before(c.server().gapEnd)
-	if sentBeforeGap {
+	if sentBeforeGap || c.server().endsInGap {
 		why = Missing
 	}
 	c.report(call, why)

@@ -256,6 +256,7 @@ func (c *tcpConnection) finish() {
 		s := &c.streams[i]
 		if lost := s.missingEnd(); lost > 0 {
 			c.lose(&c.sides[i], lost, time.Time{})
+			c.sides[i].endsInGap = true
 		}
 		if s.stray > 0 {
 			c.out.note("%s: %s skipped: sequence numbers out of range",
