@@ -45,3 +45,12 @@ func FuzzParseSource(f *testing.F) {
 		}
 	})
 }
+
+// A directive from Windows must select the same schemas everywhere.
+func TestPathInRevisionIsRelativeWithEitherSeparator(t *testing.T) {
+	got := ParseSource(".", `main:.\s\t`)
+
+	if want := (Source{InRevision, ".", "main", "./s/t"}); got != want {
+		t.Errorf("ParseSource() = %#v, want %#v", got, want)
+	}
+}
