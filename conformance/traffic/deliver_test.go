@@ -17,11 +17,14 @@ import (
 // send too few frames for a sample. Each such window takes at least a Produce and a Fetch call.
 func maxInFlight(rate int) int { return rate * 60 / 1000 }
 
+// minPercent is the share of its rate that a client must reach. One that falls behind sends
+// larger frames, which favor kgen.
+const minPercent = 90
+
 // A plan says what a client has to deliver.
 type plan struct {
-	records  []record
-	rate     int
-	isEnough func(elapsed time.Duration) bool // whether to skip the remaining records
+	records []record
+	rate    int
 }
 
 // deliver runs a client until it has consumed each record that it was given, and returns the
@@ -47,7 +50,8 @@ func deliver(ctx context.Context, c client, addr, group string, p plan) (reached
 	}
 }
 
-// feed sends each record when it is due, or later if too many are in flight.
+// feed sends each record when it is due, or later if too many are in flight. It fails as soon
+// as the client can no longer reach minPercent of the rate.
 func (p plan) feed(produce chan<- record, consumed <-chan string) (reached float64, err error) {
 	pending := inFlight{}
 	send := func(r record) {
@@ -62,16 +66,25 @@ func (p plan) feed(produce chan<- record, consumed <-chan string) (reached float
 	}
 
 	start, interval := time.Now(), time.Second/time.Duration(p.rate)
+	timeLimit := time.Duration(len(p.records)) * interval * 100 / minPercent
 	sent := 1
-	for ; sent < len(p.records) && !p.isEnough(time.Since(start)); sent++ {
+	for ; sent < len(p.records) && time.Since(start) <= timeLimit; sent++ {
 		if err := pending.reduceTo(maxInFlight(p.rate)-1, consumed); err != nil {
 			return 0, err
 		}
 		time.Sleep(time.Until(start.Add(time.Duration(sent) * interval)))
 		send(p.records[sent])
 	}
-	err = pending.reduceTo(0, consumed)
-	return float64(sent) / time.Since(start).Seconds(), err
+	if err := pending.reduceTo(0, consumed); err != nil {
+		return 0, err
+	}
+
+	elapsed := time.Since(start)
+	reached = float64(sent) / elapsed.Seconds()
+	if elapsed > timeLimit {
+		return 0, fmt.Errorf("reached %.0f, which is less than %d%% of the rate; record on an idle machine", reached, minPercent)
+	}
+	return reached, nil
 }
 
 // inFlight is the set of values that the consumer has yet to report.
@@ -128,7 +141,39 @@ func TestDeliverRequiresEveryRecordOnce(t *testing.T) {
 
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				p := plan{records: load(50), rate: 100, isEnough: func(time.Duration) bool { return false }}
+				p := plan{records: load(50), rate: 100}
+
+				_, err := deliver(t.Context(), client{run: echo}, "", "", p)
+
+				if !strings.HasPrefix(fmt.Sprint(err), test.want) {
+					t.Errorf("deliver: got %v, want %s", err, test.want)
+				}
+			})
+		})
+	}
+}
+
+func TestDeliverRequiresMostOfTheRate(t *testing.T) {
+	for name, test := range map[string]struct {
+		capacity int // the records that the client handles in a second
+		want     string
+	}{
+		"keeps up":     {capacity: 200, want: "<nil>"},
+		"just enough":  {capacity: 91, want: "<nil>"},
+		"just too few": {capacity: 89, want: "reached 89, which is less than 90%"},
+		"far behind":   {capacity: 10, want: "reached 10, which is less than 90%"},
+	} {
+		echo := func(_ context.Context, j job) error {
+			for r := range j.produce {
+				time.Sleep(time.Second / time.Duration(test.capacity))
+				j.consumed <- string(r.value)
+			}
+			return nil
+		}
+
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				p := plan{records: load(1000), rate: 100}
 
 				_, err := deliver(t.Context(), client{run: echo}, "", "", p)
 

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"sync/atomic"
 	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
@@ -29,8 +28,6 @@ type recorder struct {
 
 	incomplete map[direction][]byte
 	requests   map[call]*kafka.RequestHeader
-
-	dataFrames atomic.Int64 // the number of Produce and Fetch frames so far
 
 	// Read these only after closing the tap.
 	frames []frame
@@ -94,9 +91,6 @@ func (r *recorder) add(d direction, content []byte) error {
 		return err
 	}
 
-	if key := kafka.Key(m.Info().APIKey); key == kafka.KeyProduce || key == kafka.KeyFetch {
-		r.dataFrames.Add(1)
-	}
 	clearBatches(m)
 	r.frames = append(r.frames, frame{
 		Client:     r.client,

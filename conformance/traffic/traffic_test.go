@@ -11,7 +11,6 @@ import (
 	"fmt"
 	"os"
 	"testing"
-	"time"
 
 	"github.com/klauspost/compress/zstd"
 
@@ -28,7 +27,6 @@ const (
 	sampleFile    = "../../interop/bench/traffic/sample.gob.zst"
 	maxSampleSize = 1_000_000 // bytes, compressed
 	framesKept    = 500       // of each client at each rate
-	enoughFrames  = 2000      // of Produce and Fetch, to outweigh those of a client's start
 )
 
 func TestRecord(t *testing.T) {
@@ -70,10 +68,6 @@ func recordClient(t *testing.T, c client, broker, group string, rate int) []fram
 	reached, err := deliver(t.Context(), c, tapped.Addr().String(), group, plan{
 		records: load(rate * seconds),
 		rate:    rate,
-		// On a busy machine, the whole load could take many minutes.
-		isEnough: func(elapsed time.Duration) bool {
-			return elapsed.Seconds() > seconds && r.dataFrames.Load() > enoughFrames
-		},
 	})
 	tapped.Close()
 	if err != nil {
