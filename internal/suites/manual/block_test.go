@@ -1,6 +1,8 @@
 package manual
 
 import (
+	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -104,5 +106,33 @@ func TestExcerptMatching(t *testing.T) {
 		if got := (block{text: excerpt}).missingFrom(source); got != want {
 			t.Errorf("excerpt %q: missing %q, want %q", excerpt, got, want)
 		}
+	}
+}
+
+var lineComment = regexp.MustCompile(`(?m)(^|\s)//.*`)
+
+// TestPages lets an excerpt skip lines, so it would miss a fix that adds a statement to an example.
+func TestExcerptsMarkOmittedCode(t *testing.T) {
+	code := func(text string) string { return collapseSpace(lineComment.ReplaceAllString(text, "")) }
+
+	checked := 0
+	for _, page := range pages(t) {
+		for _, b := range parseBlocks(readPage(t, page)) {
+			source, err := os.ReadFile(filepath.Join(root, b.excerpt))
+			if err != nil || b.language != "go" {
+				continue // the block quotes no Go code from the repository
+			}
+
+			checked++
+			for part := range strings.SplitSeq(b.text, "// ...\n") {
+				if !strings.Contains(code(string(source)), code(part)) {
+					t.Errorf("%s:%d: the block differs from %s; copy it again, or mark an omission with // ...",
+						filepath.Base(page), b.line, b.excerpt)
+				}
+			}
+		}
+	}
+	if checked == 0 {
+		t.Error("found no excerpts")
 	}
 }
