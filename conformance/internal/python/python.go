@@ -24,7 +24,7 @@ func Install(t *testing.T, requirements string) Packages {
 	t.Helper()
 	pip, err := exec.Command("python3", "-m", "pip", "--version").Output()
 	if err != nil {
-		t.Skipf("NO python3 with pip: the clients in %s were not tested", requirements)
+		t.Skipf("needs python3 with pip: the clients in %s were not tested", requirements)
 	}
 
 	list, err := os.ReadFile(requirements)

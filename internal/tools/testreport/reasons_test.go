@@ -19,7 +19,7 @@ func TestSkipsSayWhatTheyNeed(t *testing.T) {
 		switch {
 		case err != nil:
 			return err
-		case name == "conformance": // make conformance prints every skip
+		case name == "conformance/work": // written by tests and tools
 			return fs.SkipDir
 		case path.Ext(name) != ".txtar" && !strings.HasSuffix(name, "_test.go"):
 			return nil
