@@ -188,7 +188,7 @@ func docComments(t *testing.T, file File) map[string]string {
 
 var (
 	anyWord       = regexp.MustCompile(`[\pL\d]+`)
-	linkParagraph = regexp.MustCompile(`(?m)^//\s*\[.*\]: .*\n(//.*\S.*\n)*`)
+	linkParagraph = regexp.MustCompile(`(?m)^//\s*\[(.*\S.*\n//)*.*\]: .*\n(//.*\S.*\n)*`) // rewrapping can join "[" and "]:"
 )
 
 // checkArrived checks that doc has the words of a schema's comment in order, and no heading of
