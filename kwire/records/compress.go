@@ -66,7 +66,7 @@ func (c compressor) compress(dst, src []byte) ([]byte, error) {
 		}
 		return dst, err
 	case Zstd:
-		return zstdEncoders[zstdLevel(c.level)]().EncodeAll(src, dst), nil
+		return encodeZstd(dst, src, zstdLevel(c.level)), nil
 	}
 	return append(dst, src...), nil
 }
@@ -143,24 +143,19 @@ func newLZ4Writer(level int) *lz4.Writer {
 // Few batches are larger.
 const zstdWindow = 1 << 20
 
-// zstdEncoders returns the shared encoder for each speed.
-var zstdEncoders = func() (encoders [zstd.SpeedBestCompression + 1]func() *zstd.Encoder) {
-	for speed := zstd.SpeedFastest; speed <= zstd.SpeedBestCompression; speed++ {
-		encoders[speed] = sync.OnceValue(func() *zstd.Encoder {
-			e, err := zstd.NewWriter(nil,
-				zstd.WithEncoderLevel(speed),
-				zstd.WithWindowSize(zstdWindow),
-				zstd.WithZeroFrames(true),
-				zstd.WithEncoderCRC(false), // the batch has its own checksum
-			)
-			if err != nil {
-				panic(err) // the options are constants
-			}
-			return e
-		})
+func newZstdEncoder(speed zstd.EncoderLevel) *zstd.Encoder {
+	e, err := zstd.NewWriter(nil,
+		zstd.WithEncoderConcurrency(1),
+		zstd.WithEncoderLevel(speed),
+		zstd.WithWindowSize(zstdWindow),
+		zstd.WithZeroFrames(true),
+		zstd.WithEncoderCRC(false), // the batch has its own checksum
+	)
+	if err != nil {
+		panic(err) // the options are constants
 	}
-	return encoders
-}()
+	return e
+}
 
 // zstdLevel returns the encoder's speed for a level from 0 to 22.
 func zstdLevel(level int) zstd.EncoderLevel {
