@@ -157,15 +157,10 @@ func ReadFrame(r io.Reader, buf []byte, limit int) ([]byte, error) {
 
 	buf = buf[:0]
 	// Do not trust the size: the buffer only grows as data arrives.
-	const step = 1 << 20
 	for len(buf) < n {
 		at := len(buf)
-		more := min(n-at, step-at%step)
-		if at == 0 && more > max(step/16, cap(buf)) {
-			more /= 16 // a peer that stalls gets little memory, and the others pay for a short copy
-		}
-
-		buf = slices.Grow(buf, more)[:at+more]
+		end := nextFrameEnd(at, n, cap(buf))
+		buf = slices.Grow(buf, end-at)[:end]
 		if _, err := io.ReadFull(r, buf[at:]); err != nil {
 			if err == io.EOF {
 				err = io.ErrUnexpectedEOF
@@ -174,6 +169,22 @@ func ReadFrame(r io.Reader, buf []byte, limit int) ([]byte, error) {
 		}
 	}
 	return buf, nil
+}
+
+// nextFrameEnd returns how far to read a frame of the given size, of which some bytes have
+// arrived in a buffer with the given capacity.
+func nextFrameEnd(arrived, size, capacity int) int {
+	const step = 1 << 20
+	if first := min(size, step); arrived == 0 && first > max(step/16, capacity) {
+		return first / 16 // a peer that stalls gets little memory, and the others pay for a short copy
+	}
+
+	// Each buffer is a third of the next one, so together they add half to the last.
+	end := size
+	for end > max(step, capacity) && end/3 > arrived {
+		end /= 3
+	}
+	return end
 }
 
 // WriteFrame writes a frame with the given header and body to w, with the size before

@@ -268,6 +268,27 @@ func TestReadFrameCalls(t *testing.T) {
 	}
 }
 
+func TestReadFrameCopiesLittle(t *testing.T) {
+	if alloc.Race {
+		t.Skip("slices.Grow allocates twice")
+	}
+
+	for _, size := range []int{1<<20 + 1, 4<<20 + 3, 9_000_001} {
+		var stream bytes.Buffer
+		if err := kwire.WriteFrame(&stream, make([]byte, size)); err != nil {
+			t.Fatal(err)
+		}
+		allocated := alloc.Bytes(func() {
+			if got, err := kwire.ReadFrame(bytes.NewReader(stream.Bytes()), nil, size); len(got) != size {
+				t.Errorf("got %d of %d bytes, %v", len(got), size, err)
+			}
+		})
+		if int(allocated) > size*5/3 {
+			t.Errorf("a frame of %d bytes allocated %d", size, allocated)
+		}
+	}
+}
+
 func TestPeekRequest(t *testing.T) {
 	key, version, err := kwire.PeekRequest(hextest.Bytes(t, "0012 0003 ffff"))
 	if key != 18 || version != 3 || err != nil {
