@@ -18,7 +18,8 @@
 //
 // Each numeric type has a String method and a Parse function. A newer broker
 // may send values that this package does not define; String formats them as
-// "UNKNOWN(n)".
+// "UNKNOWN(n)". The Parse functions accept a hyphen for an underscore, as in
+// "SCRAM-SHA-256".
 //
 // Error codes are in package [github.com/kgen-go/kgen/kerror].
 package kenum
@@ -47,8 +48,9 @@ func nameOf[T number](list []namedValue[T], v T) string {
 }
 
 func valueOf[T number](list []namedValue[T], typeName, name string) (T, error) {
+	constant := strings.ReplaceAll(name, "-", "_") // Kafka's tools write SCRAM-SHA-256
 	for _, e := range list {
-		if strings.EqualFold(e.name, name) {
+		if strings.EqualFold(e.name, constant) {
 			return e.value, nil
 		}
 	}
