@@ -201,7 +201,14 @@ func WriteFrame(w io.Writer, content ...[]byte) error {
 
 	// A short frame needs a single call, and a long part is not copied.
 	const short = 16 << 10
-	b := binary.BigEndian.AppendUint32(make([]byte, 0, min(4+size, short)), uint32(size))
+	copied := 4
+	for _, part := range content {
+		if len(part) <= short {
+			copied = min(copied+len(part), short)
+		}
+	}
+
+	b := binary.BigEndian.AppendUint32(make([]byte, 0, copied), uint32(size))
 	for _, part := range content {
 		if len(part) <= cap(b)-len(b) {
 			b = append(b, part...)
