@@ -75,3 +75,35 @@ func TestGroups(t *testing.T) {
 		t.Errorf("got %d slices for an empty array, want 0", got)
 	}
 }
+
+// TestSlabEstimate: a long slice must not inflate the chunk for short ones, and slices of
+// one length must share chunks even after another length.
+func TestSlabEstimate(t *testing.T) {
+	for _, lengths := range [][]int{
+		{20, 1, 1, 2, 1, 1, 1, 1, 1, 1},
+		{1, 1, 12, 1, 1, 1, 1, 1, 1, 1},
+		{5, 5, 5, 5, 5, 5, 5, 5, 5, 5},
+		{50, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3},
+	} {
+		total := 0
+		for _, n := range lengths {
+			total += n
+		}
+		carve := func() {
+			var slab codec.Slab[element]
+			left := total
+			for j, n := range lengths {
+				kept = slab.Make(n, len(lengths)-j, 100*left) // as if each element had records
+				left -= n
+			}
+		}
+
+		needed := total * len(element{})
+		if got := int(alloc.MinBytes(carve)); got > needed*7/4 {
+			t.Errorf("%v: allocated %d bytes for %d", lengths, got, needed)
+		}
+		if got := testing.AllocsPerRun(10, carve); got > 3 {
+			t.Errorf("%v: got %.0f allocations, want at most 3", lengths, got)
+		}
+	}
+}
