@@ -1,6 +1,6 @@
 // Package schemas embeds the message schemas of the Apache Kafka protocol.
-// Names, types, versions, tags and defaults match Kafka's; the descriptions
-// were written for this project.
+// Names, types, versions, tags and defaults are those of Kafka 4.4, and do not
+// change; the descriptions were written for this project.
 //
 // Each directory is a schema set, from which kgen generates one package. The
 // kafka set holds the messages that clients and brokers exchange, and the
