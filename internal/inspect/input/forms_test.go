@@ -359,3 +359,26 @@ func TestDroppedText(t *testing.T) {
 		}
 	}
 }
+
+// TestGoQuoted uses %q itself, which prints characters where the bytes happen to be UTF-8.
+func TestGoQuoted(t *testing.T) {
+	rnd := rand.New(rand.NewPCG(5, 6))
+	for range 1000 {
+		want := make([]byte, 100)
+		for i := 2; i < len(want); i++ {
+			want[i] = byte(rnd.IntN(256))
+		}
+		for _, form := range []input.Form{input.Auto, input.Literal} {
+			if got, err := input.Read(fmt.Appendf(nil, "%q\n", want), form); err != nil || !bytes.Equal(got, want) {
+				t.Fatalf("%q as %s: got %x, %v", want, form, got, err)
+			}
+		}
+	}
+
+	// Python, JSON, mixed notations, and bytes that were replaced.
+	for _, text := range []string{`'\x00é'`, `"\u0000é"`, `"\x00\x0cé"`, "\"\\x00\ufffd\""} {
+		if got, err := input.Read([]byte(text), input.Auto); err == nil {
+			t.Errorf("%s: got %x, want an error", text, got)
+		}
+	}
+}

@@ -1,6 +1,7 @@
 package input
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"strconv"
@@ -60,6 +61,30 @@ func readLiteral(text string) ([]byte, error) {
 		return nil, errors.New("nested quotes")
 	}
 	return readAuto(inner)
+}
+
+// escapeGoString rewrites bytes that Go has printed with %q, so that each has a \x escape. Go prints
+// a character wherever the bytes happen to be UTF-8. In other languages, that character may
+// stand for other bytes, so text is unchanged unless it is exactly what Go prints for binary data.
+func escapeGoString(text []byte) []byte {
+	if !bytes.HasPrefix(bytes.TrimSpace(text), []byte(`"`)) {
+		return text
+	}
+	quoted := string(bytes.TrimSpace(text))
+	value, err := strconv.Unquote(quoted)
+	if err != nil || !strings.Contains(value, "\x00") || strconv.Quote(value) != quoted {
+		return text
+	}
+	if strings.Contains(quoted, string(utf8.RuneError)) {
+		return text // the original bytes are probably lost
+	}
+
+	const digits = "0123456789abcdef"
+	escaped := append(make([]byte, 0, 4*len(value)+2), '"')
+	for _, c := range []byte(value) {
+		escaped = append(escaped, '\\', 'x', digits[c>>4], digits[c&0xf])
+	}
+	return append(escaped, '"')
 }
 
 // closingQuote returns the position of the quote that ends the string at the
