@@ -218,7 +218,7 @@ func TestReadFrameGrows(t *testing.T) {
 	const stated = 1 << 30
 	for _, sent := range []int{0, 1, 64<<10 - 1, 64 << 10, 1 << 20} {
 		stream := append(hextest.Bytes(t, "40000000"), content[:sent]...)
-		allocated := alloc.Bytes(func() {
+		allocated := alloc.MinBytes(func() {
 			if _, err := kwire.ReadFrame(bytes.NewReader(stream), nil, stated); !errors.Is(err, io.ErrUnexpectedEOF) {
 				t.Errorf("got error %v, want %v", err, io.ErrUnexpectedEOF)
 			}

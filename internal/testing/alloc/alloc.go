@@ -1,7 +1,8 @@
 // Package alloc measures allocated memory.
 //
 // The runtime counts allocations for the whole process, including its own: for
-// example, it may start a thread at any time, which takes about 5 KB.
+// example, it may start a thread at any time, which takes about 5 KB. The first use
+// of a sync.Pool after a collection, as in package fmt, takes 128 bytes per processor.
 package alloc
 
 import (
