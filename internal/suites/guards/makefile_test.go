@@ -28,7 +28,12 @@ func TestMakeTargetsFailWithTheirCommands(t *testing.T) {
 	}
 
 	// The stand-in for the go command prints a line, and fails if its arguments contain $FAIL.
-	const goCommand = "#!/bin/sh\necho output\ncase \"$*\" in *\"$FAIL\"*) exit 1 ;; esac\n"
+	// Like testreport, go run reads all its input, or go test could die of SIGPIPE.
+	const goCommand = `#!/bin/sh
+if [ "$1" = run ]; then cat >/dev/null; fi
+echo output
+case "$*" in *"$FAIL"*) exit 1 ;; esac
+`
 	dir := t.TempDir()
 	for name, text := range map[string]string{"Makefile": string(makefile), "go": goCommand} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o755); err != nil {
