@@ -36,4 +36,6 @@ func TestCodecsOutliveSynctestBubble(t *testing.T) {
 	synctest.Test(t, useAll)
 	synctest.Test(t, useAll)
 	useAll(t)
+	synctest.Test(t, useAll) // with the state that was created outside
+	useAll(t)
 }

@@ -11,11 +11,16 @@ import (
 // inBubble reports whether the caller runs in a bubble of testing/synctest, whose clock has
 // no monotonic reading. Each zstd encoder and decoder has a channel. If that is made in a
 // bubble, any use outside is fatal, so such a value must not be kept.
+//
+// The missing reading is a detail of the runtime, which TestCodecsOutliveSynctestBubble
+// guards. klauspost/compress v1.21.0 has no such channels, so inBubble is unnecessary once
+// go.mod requires that version.
 func inBubble() bool {
 	now := time.Now()
 	return now == now.Round(0)
 }
 
+// zstdDecoders holds the idle decoders.
 var zstdDecoders sync.Pool
 
 // emptyZstdFrame has one raw block without content.
@@ -58,17 +63,21 @@ func encodeZstd(dst, src []byte, speed zstd.EncoderLevel) []byte {
 	return e.EncodeAll(src, dst)
 }
 
-// get returns an encoder, and reports whether to send it to l.idle after its use.
+// get returns an encoder, and reports whether to send it to l.idle after its use. At the
+// limit, it waits for one while holding l.mu, so the send must not take that lock.
 func (l *encoderList) get(speed zstd.EncoderLevel) (e *zstd.Encoder, keep bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 
-	switch isAtLimit := l.idle != nil && l.created == cap(l.idle); {
-	case len(l.idle) > 0 || isAtLimit:
+	isAtLimit := l.idle != nil && l.created == cap(l.idle)
+	if len(l.idle) > 0 || isAtLimit {
 		return <-l.idle, true
-	case inBubble():
+	}
+	if inBubble() {
 		return newZstdEncoder(speed), false
-	case l.idle == nil:
+	}
+
+	if l.idle == nil { // not at startup, because main may change GOMAXPROCS
 		l.idle = make(chan *zstd.Encoder, runtime.GOMAXPROCS(0))
 	}
 	l.created++

@@ -40,7 +40,9 @@ func TestZstdEncodersFollowDemand(t *testing.T) {
 			l.idle <- e
 		}
 	}
-	if use(); l.created != 1 {
+
+	use()
+	if l.created != 1 {
 		t.Errorf("one goroutine created %d encoders", l.created)
 	}
 
