@@ -172,7 +172,8 @@ func ReadFrame(r io.Reader, buf []byte, limit int) ([]byte, error) {
 }
 
 // nextFrameEnd returns how far to read a frame of the given size, of which some bytes have
-// arrived in a buffer with the given capacity.
+// arrived in a buffer with the given capacity. Without a buffer, a frame of 9 MiB is read
+// up to 64 KiB, 1 MiB, 3 MiB and 9 MiB.
 func nextFrameEnd(arrived, size, capacity int) int {
 	const step = 1 << 20
 	if first := min(size, step); arrived == 0 && first > max(step/16, capacity) {

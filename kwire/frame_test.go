@@ -2,7 +2,9 @@ package kwire_test
 
 import (
 	"bytes"
+	"encoding/binary"
 	"errors"
+	"fmt"
 	"io"
 	"strings"
 	"testing"
@@ -286,6 +288,49 @@ func TestReadFrameCopiesLittle(t *testing.T) {
 		if int(allocated) > size*5/3 {
 			t.Errorf("a frame of %d bytes allocated %d", size, allocated)
 		}
+	}
+}
+
+// A meteredReader sends zeros. It fails if a read has room for more than docs/limits.md lets a stalled peer hold.
+type meteredReader struct{ sent int }
+
+func (r *meteredReader) Read(p []byte) (int, error) {
+	const rounding = 16 << 10
+	if held := r.sent + cap(p); held > max(1<<20, 3*r.sent)+rounding {
+		return 0, fmt.Errorf("the buffer has %d bytes after %d have arrived", held, r.sent)
+	}
+	r.sent += len(p)
+	return len(p), nil
+}
+
+func TestStalledPeerHoldsLittleMemory(t *testing.T) {
+	for _, size := range []int{1 << 20, 1<<20 + 1, 3<<20 + 2, 9 << 20, 20_000_000} {
+		prefix := bytes.NewReader(binary.BigEndian.AppendUint32(nil, uint32(size)))
+
+		_, err := kwire.ReadFrame(io.MultiReader(prefix, new(meteredReader)), nil, size)
+
+		if err != nil {
+			t.Error(err)
+		}
+	}
+}
+
+func TestWriteFrameAllocatesOnlyWhatItCopies(t *testing.T) {
+	header, body := make([]byte, 20), make([]byte, 20_000)
+	for name, parts := range map[string][][]byte{
+		"one long part":   {body},
+		"header and body": {header, body},
+		"alternating":     {header, body, header, body},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var err error
+
+			allocated := alloc.MinBytes(func() { err = kwire.WriteFrame(io.Discard, parts...) })
+
+			if err != nil || allocated > 100 {
+				t.Errorf("WriteFrame() = %v after allocating %d bytes, want at most 100", err, allocated)
+			}
+		})
 	}
 }
 
