@@ -132,9 +132,10 @@ func TestNewRelease(t *testing.T) {
 	wantList := `# Schemas of Kafka 9.9.9: tasks
 
 These tasks are part of the recipe "A Kafka release" in ` + "`internal/README.md`" + `.
+A released set keeps its facts, so make these changes in a copy, which becomes a new set.
 Copy the facts from Kafka's schemas, but write all descriptions in your own words.
 
-## schemas/raft
+## A copy of schemas/raft
 
 ### New messages
 
@@ -156,7 +157,7 @@ Copy the facts from Kafka's schemas, but write all descriptions in your own word
 
 - [ ] ` + "`Extra.json`: field A: unknown entityType \"rackId\"; want brokerId, groupId, producerId, topicName or transactionalId; to accept it, pass -accept unknown-entity [unknown-entity]" + `
 
-### Breaking changes for ` + "`docs/upgrade-steps.md`" + `
+### For ` + "`CHANGELOG.md`" + `: what breaks if users select the new set
 
 - [ ] ` + "`QuorumStateData.Marks`" + `: field added: []Mark, versions 1+
 ` + tables
@@ -191,8 +192,8 @@ func TestTasksForAPIs(t *testing.T) {
 	_, list := run(t)
 	want := "\n### APIs for `kapi/apis.go`\n\n" +
 		"- [ ] `Extra`: add a row; unless Kafka's admin client sends it, also add it to `conformance/routes/testdata/senders.txt`\n" +
-		"- [ ] `Heartbeat`: check that its row suits versions 0-99\n" +
-		"\n### Breaking changes for `docs/upgrade-steps.md`\n\n" +
+		"- [ ] `Heartbeat`: check that its row suits versions 0-99, and still suits the released ones\n" +
+		"\n### For `CHANGELOG.md`: what breaks if users select the new set\n\n" +
 		"- [ ] `HeartbeatRequest.Epoch`: name Epoch, was GenerationId\n" + tables
 	if !strings.HasSuffix(list, want) {
 		t.Errorf("the list is\n%s\nand must end with%s", list, want)

@@ -1,4 +1,4 @@
-// Follow lists the work needed to update the project's schemas to another release
+// Follow lists the work needed to add sets of schemas for another release
 // of Kafka. It fetches the jars of the release with Maven, prints how their
 // schemas differ from schemas/, and writes a list of tasks.
 //

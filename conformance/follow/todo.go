@@ -15,6 +15,7 @@ func todo(version string, sections []section, tables []string) []byte {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "# Schemas of Kafka %s: tasks\n\n"+
 		"These tasks are part of the recipe \"A Kafka release\" in `internal/README.md`.\n"+
+		"A released set keeps its facts, so make these changes in a copy, which becomes a new set.\n"+
 		"Copy the facts from Kafka's schemas, but write all descriptions in your own words.\n", version)
 
 	done := len(tables) == 0
@@ -23,14 +24,14 @@ func todo(version string, sections []section, tables []string) []byte {
 			continue
 		}
 		done = false
-		fmt.Fprintf(&b, "\n## schemas/%s\n", s.set.Name)
+		fmt.Fprintf(&b, "\n## A copy of schemas/%s\n", s.set.Name)
 		s.newMessages(&b)
 		s.newFields(&b)
 		s.changed(&b)
 		s.removed(&b)
 		boxes(&b, "### Errors from kgen's rules", s.refused)
 		boxes(&b, "### APIs for `kapi/apis.go`", s.apiTasks())
-		boxes(&b, "### Breaking changes for `docs/upgrade-steps.md`", s.breaking())
+		boxes(&b, "### For `CHANGELOG.md`: what breaks if users select the new set", s.breaking())
 	}
 
 	boxes(&b, "## Tables and lists in the code", tables)
@@ -158,13 +159,13 @@ func (s section) apiTasks() []string {
 			tasks = append(tasks, fmt.Sprintf("`%s`: add a row; unless Kafka's admin client sends it, "+
 				"also add it to `conformance/routes/testdata/senders.txt`", d.API))
 		case compare.ValidVersions:
-			tasks = append(tasks, fmt.Sprintf("`%s`: check that its row suits versions %s", d.API, d.New.Value))
+			tasks = append(tasks, fmt.Sprintf("`%s`: check that its row suits versions %s, and still suits the released ones", d.API, d.New.Value))
 		}
 	}
 	return tasks
 }
 
-// breaking returns the changes that can break a program that uses the set.
+// breaking returns the changes that can break a program that moves to the new set.
 func (s section) breaking() []string {
 	var changes []string
 	for _, d := range s.diffs {

@@ -34,6 +34,6 @@ func TestErrorCodes(t *testing.T) {
 	}
 
 	for _, extra := range ours {
-		t.Errorf("kerror/codes.json has `%s`, but Kafka has no such code", extra)
+		t.Errorf("kerror/codes.json has `%s`, but Kafka has no such code: keep it if it is released, and exempt it here", extra)
 	}
 }

@@ -236,7 +236,7 @@ func checkEnums(t *testing.T, lists map[string]map[string]string) {
 		}
 
 		if our.Values != nil && len(our.Values) != len(list) {
-			t.Errorf("%s in kenum/values.json has %d values, but Kafka's %s has %d: remove the values that Kafka does not have",
+			t.Errorf("%s in kenum/values.json has %d values, but Kafka's %s has %d: keep a released value that Kafka has dropped, and exempt it here",
 				our.Name, len(our.Values), e.class, len(list))
 		}
 	}
