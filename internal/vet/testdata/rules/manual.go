@@ -40,6 +40,18 @@ func manualStale(req *kafka.FetchRequest) {
 	a.Topic, b.Topic = "orders", "payments" // want a is stale
 }
 
+func manualRangeCopy(resp *kafka.MetadataResponse) {
+	for _, topic := range resp.Topics {
+		topic.ErrorCode = kerror.UnknownTopicOrPartition // want topic is a copy
+	}
+}
+
+func manualMissedRangeCopy(req *kafka.FetchRequest) {
+	for _, topic := range req.Topics {
+		topic.Topic = "tenant." + topic.Topic
+	}
+}
+
 func manualEqual(err error) {
 	if err == kerror.NotCoordinator.Err() { // want [equal]
 		fmt.Println("the coordinator has moved")

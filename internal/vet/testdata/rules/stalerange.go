@@ -11,6 +11,16 @@ func writesToRangeCopy(req *deletion) {
 			kwire.Add(&t.Partitions).Offset = 1 // want t is a copy
 		}
 	}
+	for _, t := range req.Topics {
+		kept := kwire.Add(&t.Partitions) // want t is a copy
+		kept.Offset = 1
+		t.Name = "only the first write is reported"
+	}
+	for i := range req.Topics {
+		for _, p := range req.Topics[i].Partitions {
+			p.Offset++ // want p is a copy
+		}
+	}
 }
 
 func usesRangeCopy(req *deletion, pointers []*topic, use func(*topic)) (count int) {
@@ -32,5 +42,22 @@ func usesRangeCopy(req *deletion, pointers []*topic, use func(*topic)) (count in
 	for _, t := range pointers {
 		t.Name = "orders"
 	}
-	return count
+	for _, t := range req.Topics {
+		name := &t.Name
+		t.Name = "orders"
+		count += len(*name)
+	}
+	for _, t := range req.Topics {
+		t.Name = "orders"
+		t.SetDefaults() // a method may read any field
+	}
+	for _, own := range []struct{ Name string }{{}} {
+		own.Name = "not generated"
+	}
+
+	var last topic
+	for _, last = range req.Topics {
+		last.Name = "orders"
+	}
+	return count + len(last.Name)
 }
