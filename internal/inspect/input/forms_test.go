@@ -382,3 +382,19 @@ func TestGoQuoted(t *testing.T) {
 		}
 	}
 }
+
+func TestGoQuotedAsEditorsSaveIt(t *testing.T) {
+	for name, text := range map[string]string{
+		"CRLF":            `"\x00é"` + "\r\n",
+		"byte order mark": "\ufeff" + `"\x00é"`,
+		"UTF-16":          "\xff\xfe\"\x00\\\x00x\x000\x000\x00\xe9\x00\"\x00",
+	} {
+		t.Run(name, func(t *testing.T) {
+			got, err := input.Read([]byte(text), input.Auto)
+
+			if want := []byte{0, 0xc3, 0xa9}; err != nil || !bytes.Equal(got, want) {
+				t.Errorf("Read() = %x, %v, want %x", got, err, want)
+			}
+		})
+	}
+}

@@ -44,7 +44,7 @@ func Read(text []byte, form Form) ([]byte, error) {
 		return text, nil
 	}
 
-	plain, kind, err := asText(escapeGoString(text))
+	plain, kind, err := asText(text)
 	switch {
 	case err != nil:
 		return nil, err

@@ -65,14 +65,17 @@ func readLiteral(text string) ([]byte, error) {
 
 // escapeGoString rewrites bytes that Go has printed with %q, so that each has a \x escape. Go prints
 // a character wherever the bytes happen to be UTF-8. In other languages, that character may
-// stand for other bytes, so text is unchanged unless it is exactly what Go prints for binary data.
+// stand for other bytes, so text is unchanged unless it is exactly what Go prints for binary data:
+// one string with a zero byte, and without a replacement character.
 func escapeGoString(text []byte) []byte {
 	if !bytes.HasPrefix(bytes.TrimSpace(text), []byte(`"`)) {
 		return text
 	}
+
 	quoted := string(bytes.TrimSpace(text))
 	value, err := strconv.Unquote(quoted)
-	if err != nil || !strings.Contains(value, "\x00") || strconv.Quote(value) != quoted {
+	isFromGo := err == nil && strconv.Quote(value) == quoted
+	if !isFromGo || !strings.Contains(value, "\x00") {
 		return text
 	}
 	if strings.Contains(quoted, string(utf8.RuneError)) {

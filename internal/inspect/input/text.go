@@ -36,6 +36,8 @@ func asText(text []byte) (string, kind, error) {
 		return "", binaryData, nil
 	}
 
+	converted = escapeGoString(converted)
+
 	found, spaces := asciiText, false
 	plain := strings.Map(func(c rune) rune {
 		switch {
