@@ -95,3 +95,32 @@ func TestExamplesEscapeSchemaText(t *testing.T) {
 		}
 	}
 }
+
+func TestLineEndingsDoNotChangeTheOutput(t *testing.T) {
+	for name, ending := range map[string]string{"LF": "\n", "CRLF": "\r\n", "CR": "\r"} {
+		t.Run(name, func(t *testing.T) {
+			file := func(lines ...string) *fstest.MapFile {
+				return &fstest.MapFile{Data: []byte(strings.Join(lines, ending))}
+			}
+			dir := t.TempDir()
+			err := os.CopyFS(dir, fstest.MapFS{
+				"set/count.go.tmpl":             file("package wire", "", "// N is one.", "const N = 1", ""),
+				"message/MESSAGE_count.go.tmpl": file("package wire", "", "// N is one.", "const N = 1"),
+			})
+			if err != nil {
+				t.Fatal(err)
+			}
+
+			files := renderDir(t, dir)
+
+			if len(files) != 2 {
+				t.Fatalf("generated %s, want two files", files)
+			}
+			for _, f := range files {
+				if want := "package wire\n\n// N is one.\nconst N = 1\n"; !strings.HasSuffix(string(f.Content), want) {
+					t.Errorf("%s is %q, want it to end in %q", f.Name, f.Content, want)
+				}
+			}
+		})
+	}
+}
