@@ -22,7 +22,7 @@ func runBesideCheckout(t *testing.T, files map[string]string, script string) (st
 	for name, text := range files {
 		tree[name] = &fstest.MapFile{Data: []byte(text), Mode: 0o755}
 	}
-	for _, name := range []string{"Makefile", ".ci/fuzz", ".ci/run"} {
+	for _, name := range []string{"Makefile", ".ci/fuzz", ".ci/run", ".ci/windows"} {
 		text, err := os.ReadFile("../../../" + name)
 		if err != nil {
 			t.Fatal(err)
@@ -108,6 +108,51 @@ func TestCIRunsTestsWithoutRoot(t *testing.T) {
 			got := regexp.MustCompile(`(?m)^(make|unprivileged) .*`).FindAllString(out, -1)
 			if diff := cmp.Diff(c.want, got); diff != "" {
 				t.Errorf("commands (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
+// withBarePath starts a script whose PATH has only the programs in bin, and those that the CI scripts always need.
+const withBarePath = `for tool in bash sh dirname grep; do ln -s "$(command -v $tool)" bin; done; PATH=$PWD/bin; `
+
+func TestCIChecksForPipAndWineFirst(t *testing.T) {
+	for name, test := range map[string]struct{ uid, steps, want string }{
+		"user without pip":  {"1000", "build conformance", ".ci/run: the conformance step needs python3 with pip, failed"},
+		"user without Wine": {"1000", "build windows", ".ci/run: the windows step needs wine, failed"},
+		"neither is needed": {"1000", "build lint", "make build, make lint"},
+		"root without pip":  {"0", "build conformance", "installing python3-pip, make build, make conformance"},
+		"root without Wine": {"0", "build windows", "make build, make windows"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			files := map[string]string{
+				"bin/id":      "#!/bin/sh\necho " + test.uid + "\n",
+				"bin/make":    "#!/bin/sh\necho make \"$@\"\n",
+				"bin/apt-get": "#!/bin/sh\necho \"$@\" >>installed\n",
+				"bin/python3": "#!/bin/sh\ngrep python3-pip installed\n",
+				"bin/tshark":  "#!/bin/sh\n",
+			}
+
+			out, err := runBesideCheckout(t, files, withBarePath+"kgen/.ci/run "+test.steps+" 2>&1 || echo failed")
+
+			events := regexp.MustCompile(`(?m)^(make|installing|failed|\.ci/run).*`).FindAllString(out, -1)
+			if got := strings.Join(events, ", "); got != test.want || err != nil {
+				t.Errorf("got %q (%v), want %q", got, err, test.want)
+			}
+		})
+	}
+}
+
+func TestChecksFailIfTheyCannotRun(t *testing.T) {
+	for name, test := range map[string]struct{ script, want string }{
+		"no Wine":  {withBarePath + "kgen/.ci/windows ./...", "needs wine"},
+		"no seeds": {"cd kgen; make seeds", "name the seeds"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			out, err := runBesideCheckout(t, map[string]string{"bin/go": "#!/bin/sh\n"}, test.script+" 2>&1")
+
+			if err == nil || !strings.Contains(out, test.want) {
+				t.Errorf("got %q (%v), want a failure with %q", out, err, test.want)
 			}
 		})
 	}
