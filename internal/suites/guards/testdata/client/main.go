@@ -1,4 +1,4 @@
-// This program sends one request with package kapi, like the client in README.md.
+// This program sends one request with package kapi, like a minimal client.
 package main
 
 import (
