@@ -2,6 +2,9 @@ package capture
 
 import "math"
 
+// MaxConnections is the number of connections at which idle ones are closed.
+const MaxConnections = maxConnections
+
 // ReadWithLimit is [Read] with another memory limit, in bytes.
 var ReadWithLimit = read
 
