@@ -120,6 +120,9 @@ func TestBroker(t *testing.T) {
 			})
 		}
 	}
+	all.Go(func() {
+		t.Run("null Records", func(t *testing.T) { checkNullRecords(newClient(t, addr)) })
+	})
 	all.Wait()
 
 	for _, cl := range claims {

@@ -1,7 +1,9 @@
 package defaults
 
 import (
+	"errors"
 	"fmt"
+	"os"
 	"time"
 
 	"github.com/kgen-go/kgen/conformance/internal/cluster"
@@ -162,6 +164,24 @@ func produceWithAcks(c *client, set bool) string {
 		return "no response"
 	}
 	return responds
+}
+
+// checkNullRecords checks the warnings about a missing batch in docs/frames.md and docs/client.md.
+func checkNullRecords(c *client) {
+	req := c.newProduce(c.newTopic(), 0, nil, currentRecord())
+	req.Acks = -1
+	p := &req.TopicData[0].PartitionData[0]
+
+	p.Records = []byte{}
+	if got := finalCode(c, req); got != kerror.InvalidRecord {
+		c.t.Errorf("empty Records: got %v, want %v", got, kerror.InvalidRecord)
+	}
+
+	p.Records, req.TimeoutMs = nil, 1
+	c.write(req, c.newest(req))
+	if frame, err := c.read(2 * time.Second); !errors.Is(err, os.ErrDeadlineExceeded) {
+		c.t.Errorf("null Records: got %x, %v, want no response", frame, err)
+	}
 }
 
 func fetchTwoPartitions(c *client, set bool) string {
