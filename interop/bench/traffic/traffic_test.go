@@ -77,7 +77,7 @@ func encodesTo(m kwire.Message, want []byte, version int16) error {
 }
 
 func TestClientsAndRatesHaveEqualWeight(t *testing.T) {
-	byRate := map[int]int{100: 500, 5000: 500}
+	byRate := map[int]int{100: 500, 1000: 500}
 	want := map[string]map[int]int{"Java": byRate, "librdkafka": byRate, "franz-go": byRate, "sarama": byRate}
 
 	got := map[string]map[int]int{}
