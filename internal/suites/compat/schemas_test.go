@@ -1,13 +1,14 @@
 package compat
 
 import (
-	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/internal/compare"
 	"github.com/kgen-go/kgen/internal/model"
@@ -40,15 +41,35 @@ func changedFacts(t *testing.T, released, current fs.FS) []string {
 		if !entry.IsDir() {
 			continue
 		}
-		name := entry.Name()
-		for _, d := range compare.Sets(loadSet(t, released, name), loadSet(t, current, name)) {
-			changes = append(changes, fmt.Sprintf("schemas/%s: %s: %s", name, d.Subject(), d.Text()))
+		for _, change := range changesInSet(loadSet(t, released, entry.Name()), loadSet(t, current, entry.Name())) {
+			changes = append(changes, "schemas/"+entry.Name()+": "+change)
 		}
 	}
 	return changes
 }
 
-func loadSet(t *testing.T, sets fs.FS, name string) *model.Set {
+func changesInSet(released, current builtInSet) []string {
+	var changes []string
+	for _, d := range compare.Sets(released.messages, current.messages) {
+		changes = append(changes, d.Subject()+": "+d.Text())
+	}
+	if len(changes) > 0 {
+		return changes
+	}
+
+	// Package compare ignores the versions that -history restores, and the position of tagged fields.
+	if diff := cmp.Diff(released.facts, current.facts); diff != "" {
+		return []string{"(-released +now):\n" + diff}
+	}
+	return nil
+}
+
+type builtInSet struct {
+	messages *model.Set
+	facts    map[string]any // by file name; see withoutDescriptions
+}
+
+func loadSet(t *testing.T, sets fs.FS, name string) builtInSet {
 	t.Helper()
 	files, diagnostics, err := schema.Load([]string{schema.EmbeddedPrefix + name}, sets)
 	check(t, err)
@@ -56,29 +77,57 @@ func loadSet(t *testing.T, sets fs.FS, name string) *model.Set {
 		t.Fatal(diagnostics)
 	}
 
-	set, diagnostics := model.Build(files, model.Options{})
+	facts := map[string]any{}
+	for _, f := range files {
+		facts[f.Name] = withoutDescriptions(f.Root)
+	}
+
+	messages, diagnostics := model.Build(files, model.Options{})
 	if schema.HasErrors(diagnostics) {
 		t.Fatal(diagnostics)
 	}
-	return set
+	return builtInSet{messages: messages, facts: facts}
 }
 
-func TestOnlyDescriptionsAreNotFacts(t *testing.T) {
-	const job = `{"type": "data", "name": "Job", "validVersions": "0-1", "flexibleVersions": "none", "fields": [
+// withoutDescriptions returns v as maps, slices and strings, without comments and "about".
+func withoutDescriptions(v *schema.Value) any {
+	switch v.Kind {
+	case schema.Array:
+		var items []any
+		for _, item := range v.Items {
+			items = append(items, withoutDescriptions(item))
+		}
+		return items
+	case schema.Object:
+		members := map[string]any{}
+		for _, m := range v.Members {
+			members[m.Key] = withoutDescriptions(m.Value)
+		}
+		delete(members, "about")
+		return members
+	}
+	return v.Text
+}
+
+func TestEverythingButDescriptionsIsAFact(t *testing.T) {
+	const job = `// A job.
+		{"type": "data", "name": "Job", "validVersions": "1-2", "flexibleVersions": "none", "fields": [
 		{"name": "Tries", "type": "int8", "versions": "0+", "default": "3", "about": "Text."}]}`
 	sets := func(text string) fs.FS { return fstest.MapFS{"jobs/Job.json": {Data: []byte(text)}} }
 
 	for name, test := range map[string]struct{ from, to, want string }{
-		"description": {"Text.", "Other text.", ""},
-		"name":        {"Tries", "Attempts", "schemas/jobs: Job.Attempts: name Attempts, was Tries"},
-		"version":     {"0-1", "0-2", "schemas/jobs: Job: valid versions 0-2, was 0-1"},
-		"default":     {`"3"`, `"4"`, "schemas/jobs: Job.Tries: default 4, was 3"},
+		"description":     {"Text.", "Other text.", ""},
+		"comment":         {"A job.", "A task.", ""},
+		"name":            {"Tries", "Attempts", "schemas/jobs: Job.Attempts: name Attempts, was Tries"},
+		"version":         {"1-2", "1-3", "schemas/jobs: Job: valid versions 1-3, was 1-2"},
+		"default":         {`"3"`, `"4"`, "schemas/jobs: Job.Tries: default 4, was 3"},
+		"dropped version": {"0+", "1+", "schemas/jobs: (-released +now):"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			changes := changedFacts(t, sets(job), sets(strings.Replace(job, test.from, test.to, 1)))
 
-			if got := strings.Join(changes, "\n"); got != test.want {
-				t.Errorf("changedFacts() = %q, want %q", got, test.want)
+			if got, _, _ := strings.Cut(strings.Join(changes, "; "), "\n"); got != test.want {
+				t.Errorf("changedFacts() starts with the line %q, want %q", got, test.want)
 			}
 		})
 	}
