@@ -26,7 +26,7 @@ type ReadOptions struct {
 	History bool      // restore the versions that Kafka 4 dropped
 	Only    base.List // if set, ignore errors outside these messages and APIs
 	Skipped io.Writer // where to report skipped files, or nil
-	Notes   io.Writer // where to report which schemas were chosen from a download or pattern, or nil
+	Notes   io.Writer // where to report how schemas were chosen from a download or pattern, or nil
 }
 
 // ReadSet reads the schemas of sources and checks them as one set. It returns the
