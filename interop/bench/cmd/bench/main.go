@@ -25,7 +25,7 @@
 //
 // To compare only the generated code of this tree with that of a commit:
 //
-//	go run ./bench/cmd/bench -before COMMIT -bench 'code/././=(kgen|before)$'
+//	go run ./bench/cmd/bench -before COMMIT -bench '^Benchmark(De|En)code/././=(kgen|before)$'
 //
 // The results are medians of several passes. Each pass runs all benchmarks
 // once, so that a slow minute of the machine affects all codecs, and starts
