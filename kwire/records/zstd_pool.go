@@ -13,8 +13,8 @@ import (
 // bubble, any use outside is fatal, so such a value must not be kept.
 //
 // The missing reading is a detail of the runtime, which TestCodecsOutliveSynctestBubble
-// guards. klauspost/compress v1.21.0 has no such channels, so inBubble is unnecessary once
-// go.mod requires that version.
+// guards. klauspost/compress v1.21.0 has no such channels, which makes inBubble unnecessary,
+// provided that encoderList then stops making its own channel on demand.
 func inBubble() bool {
 	now := time.Now()
 	return now == now.Round(0)
