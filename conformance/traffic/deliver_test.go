@@ -18,7 +18,7 @@ import (
 func maxInFlight(rate int) int { return rate * 60 / 1000 }
 
 // minPercent is the share of its rate that a client must reach. One that falls behind sends
-// larger frames, which favor kgen.
+// larger frames than the load calls for.
 const minPercent = 90
 
 // A plan says what a client has to deliver.
