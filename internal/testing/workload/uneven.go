@@ -3,7 +3,7 @@ package workload
 import "slices"
 
 // Uneven builds workloads whose topics differ in size. Generated code estimates the memory for
-// all partitions from the size of one topic, which is exact only for the shapes of [Each].
+// later partitions from the input so far, which works best for the shapes of [Each].
 func Uneven(yield func(Workload) bool) {
 	skewed := []int{50, 1, 1, 1, 1, 1, 1, 1, 1, 1}
 	shapes := []struct {
