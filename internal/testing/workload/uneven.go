@@ -23,7 +23,7 @@ func Uneven(yield func(Workload) bool) {
 		}
 	}
 
-	// The estimate is limited by the rest of the input, but that limit has no effect if records follow.
+	// With records, the rest of the input could hold far more partitions than it has.
 	yield(of("produce-skewed-10", produce(skewed, 1<<10), 9, 8))
 }
 
