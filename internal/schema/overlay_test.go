@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
 )
 
 func loadAll(t *testing.T, sources ...string) Loaded {
@@ -58,6 +60,32 @@ func TestOverlay(t *testing.T) {
 	_, err = base.Overlay(loadAll(t, "new"))
 	if err == nil || !strings.Contains(err.Error(), "C.json does not match any schema file") {
 		t.Errorf("new file: got error %v", err)
+	}
+}
+
+func TestOverlayRecordsReplacements(t *testing.T) {
+	writeFiles(t, map[string]string{
+		"base/A.json":      `{}`,
+		"base/Broken.json": `{`,
+		"base/Kept.json":   `{}`,
+		"more/A.json":      `{}`,
+		"mine/A.JSON":      `{}`,
+		"mine/Broken.json": `{}`,
+		"mine/New.json":    `{}`,
+	})
+
+	loaded, err := loadAll(t, "base", "more", "mine").Overlay(loadAll(t, "mine"))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	got := map[string]string{}
+	for _, r := range loaded.Replacements {
+		got[r.Overlay.Path] = strings.Join(paths(r.Originals), " ")
+	}
+	want := map[string]string{"mine/A.JSON": "base/A.json more/A.json", "mine/Broken.json": "", "mine/New.json": ""}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("originals by overlay (-want +got):\n%s", diff)
 	}
 }
 
