@@ -40,7 +40,7 @@ func (c *checker) write(r *rand.Rand) {
 	for range perVersion {
 		for version := c.m.Valid.Low; version <= c.m.Valid.High; version++ {
 			s := &sample{version: version, value: randomvalue.Message(r, c.m, version)}
-			m := c.pkg.New(c.m.Name)
+			m := c.newMessage()
 			if err := values.Fill(m, s.value); err != nil {
 				c.problem(s, "filling the message: %v", err)
 				continue

@@ -38,7 +38,7 @@ func (c *checker) release(r *rand.Rand) {
 		c.values++
 
 		if len(s.body) > 0 && r.IntN(4) == 0 {
-			c.cuts++
+			c.truncated++
 			if decode(s.body[:r.IntN(len(s.body))], s.version) == nil {
 				c.problem(s, "decoding a truncated body returns no error")
 			}
@@ -87,7 +87,7 @@ func removeKeptTags(v any) {
 }
 
 func isBytes(f *model.Field) bool {
-	return !f.Versions.Empty() && (f.Type.Kind == model.Bytes || f.Type.Kind == model.Records)
+	return isInGo(f) && (f.Type.Kind == model.Bytes || f.Type.Kind == model.Records)
 }
 
 // countAlive collects garbage, and returns the number of inputs that survive.
