@@ -12,10 +12,11 @@ var faultyMetadata = faultyMessage{
 	new:     func() kwire.Message { return new(metadata) },
 	sampled: []int16{0, 4}, // the first refuses null, and the second has a bool
 	problems: map[string]string{
-		"encodes null":   "[null at Topics]: Encode returns the error <nil>",
-		"drops a field":  "at AllowAutoTopicCreation]: Encode returns the error <nil>",
-		"only 1 is true": "unusual bytes (flags 0): AllowAutoTopicCreation: got false",
-		"decodes null":   "malformed bytes: Decode returns the error <nil>",
+		"encodes null":           "[null at Topics]: Encode returns the error <nil>",
+		"drops a field":          "at AllowAutoTopicCreation]: Encode returns the error <nil>",
+		"only 1 is true":         "unusual bytes (flags 0): AllowAutoTopicCreation: got false",
+		"refuses small elements": "many small elements at Topics (flags 0): bad length",
+		"decodes null":           "malformed bytes: Decode returns the error <nil>",
 	},
 }
 
@@ -48,6 +49,8 @@ func (m *metadata) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags
 		m.AllowAutoTopicCreation = src[len(src)-1] == 1
 	case planted == "decodes null" && errors.Is(err, kwire.ErrNullNotAllowed):
 		return nil
+	case planted == "refuses small elements" && err == nil && len(m.Topics) > len(src)/3:
+		return kwire.ErrBadLength
 	}
 	return err
 }
