@@ -54,7 +54,7 @@ func isSameFault(e *kwire.Error, at location, input []byte) bool {
 	// Generated code refuses a count if even the smallest elements would not fit. Package layout
 	// goes on until one of them fails.
 	if e.Err == kwire.ErrBadLength && strings.HasPrefix(at.path, e.Path+"[") {
-		return e.Offset <= at.fault.Offset
+		return 0 <= e.Offset && e.Offset <= at.fault.Offset
 	}
 
 	if at.section == nil {
@@ -75,12 +75,16 @@ func isSameOffset(e *kwire.Error, at location, input []byte) bool {
 	case at.fault.Short:
 		// Package layout blames the byte that is missing.
 		return areInOneVarint(input, e.Offset, at.fault.Offset)
-	case e.Err == kwire.ErrNullNotAllowed && isStructArray(at.typ):
+	case e.Err == kwire.ErrNullNotAllowed && isStructArray(at.typ) && isPaddedNull(input[at.fault.Offset:]):
 		// Known difference: Decoder.NullAt assumes that null is not padded.
 		return areInOneVarint(input, at.fault.Offset, e.Offset)
 	}
 	return e.Offset == at.fault.Offset
 }
+
+// isPaddedNull reports whether a null length at the start of b is a varint of several bytes.
+// A classic null starts with 0xff instead.
+func isPaddedNull(b []byte) bool { return len(b) > 0 && b[0] == 0x80 }
 
 // areInOneVarint reports whether the offsets are in order, and no varint ends between them.
 func areInOneVarint(input []byte, first, last int) bool {
