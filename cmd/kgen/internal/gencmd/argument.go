@@ -9,8 +9,9 @@ import (
 	"github.com/kgen-go/kgen/internal/text/cmdline"
 )
 
-// sourceSyntax matches what a path, a pattern or a revision can have, and a name or a version cannot.
-var sourceSyntax = regexp.MustCompile(`[/\\:*]|\.[A-Za-z]+$`)
+// sourceSyntax matches what a path, a pattern, a revision or an archive's entry can have, and a name
+// or a version cannot.
+var sourceSyntax = regexp.MustCompile(`[/\\:*!]|\.[A-Za-z]+$`)
 
 // unexpectedArgument returns the error for an argument that belongs to no flag, with advice for
 // the likely cause.
