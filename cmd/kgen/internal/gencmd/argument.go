@@ -20,16 +20,19 @@ func unexpectedArgument(arg string) error {
 	exists := err == nil && arg != "//" // which is the root directory too
 	startsComment := strings.HasPrefix(arg, "//") || strings.HasPrefix(arg, "#")
 
+	const listAdvice = "if it is part of a list, separate the items with commas and no spaces"
 	var advice string
 	switch {
 	case startsComment && !exists:
 		advice = "a go:generate line cannot end in a comment"
+	case strings.HasSuffix(arg, ".json"): // as when a shell expands -overlay fork/*.json
+		advice = listAdvice + "; otherwise, write -schemas " + cmdline.ForShell(arg)
 	case exists || sourceSyntax.MatchString(arg):
 		advice = "to read schemas from it, write -schemas " + cmdline.ForShell(arg)
 	case arg == "true" || arg == "false":
 		advice = "join it to its flag with an equals sign, as in -tests=" + arg
 	default:
-		advice = "if it is part of a list, separate the items with commas and no spaces"
+		advice = listAdvice
 	}
 	return fmt.Errorf("unexpected argument %q; %s", arg, advice)
 }
