@@ -41,10 +41,10 @@ func (c *checker) checkInvalidCalls() {
 
 	s := &sample{version: c.m.Valid.Low}
 	if !c.encodes() {
-		c.checkEncodingFails(s, c.newMessage(), otherSide)
+		c.guard(s, func() { c.checkEncodingFails(s, c.newMessage(), otherSide) })
 	}
 	if !c.decodes() {
-		c.checkDecodingFails(s, c.newMessage(), otherSide)
+		c.guard(s, func() { c.checkDecodingFails(s, c.newMessage(), otherSide) })
 	}
 }
 

@@ -29,6 +29,7 @@ var faultyFetch = faultyMessage{
 		"refuses a padded varint":     "unusual bytes (flags 0): bad varint",
 		"a wrong path when decoding":  `want one in "Topics[`,
 		"a wrong offset":              `want one in "MaxWaitMs"`,
+		"a wrong offset for a count":  `want one in "Topics[`,
 		"lenient is strict":           "shuffled tags (flags 2): ",
 		"an error stays":              "decoded after an error (flags 0): MinBytes: got ",
 		"reuses a deleted element":    "decoded after elements were moved (flags 0): Topics[",
@@ -142,6 +143,10 @@ func (m *fetch) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) e
 			e.Path = lastStep(e.Path)
 		case "a wrong offset":
 			e.Offset++
+		case "a wrong offset for a count":
+			if e.Path == "Topics" && e.Err == kwire.ErrBadLength {
+				e.Offset--
+			}
 		}
 		return e
 	}

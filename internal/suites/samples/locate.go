@@ -20,6 +20,11 @@ type location struct {
 	path  string
 	typ   model.Type // of the value at path
 
+	// isNullable is set if the last field in path can be null in some version.
+	isNullable bool
+	// starts has the offset of each field on the way to the fault, by its path.
+	starts map[string]int
+
 	// section is set if the fault is in a count, a tag or a size in the tag section of the struct at path.
 	section *layout.Node
 	// taggedField is the name of the field with that tag, if the schema has one.
@@ -28,7 +33,11 @@ type location struct {
 
 // locate follows the nodes that lead to the fault of d through the schema.
 func locate(d *layout.Decoded) location {
-	at := location{fault: d.Fault, typ: model.Type{Kind: model.StructKind, Struct: d.Message.Body}}
+	at := location{
+		fault:  d.Fault,
+		typ:    model.Type{Kind: model.StructKind, Struct: d.Message.Body},
+		starts: make(map[string]int),
+	}
 	body := d.Root.Children[0]
 
 	for _, n := range nodesTo(d.Fault, body)[1:] {
@@ -55,7 +64,14 @@ func locate(d *layout.Decoded) location {
 			if i < 0 {
 				return at // the marker of a nullable struct
 			}
-			at = location{fault: d.Fault, path: join(at.path, n.Name), typ: fields[i].Type}
+			at = location{
+				fault:      d.Fault,
+				path:       join(at.path, n.Name),
+				typ:        fields[i].Type,
+				isNullable: !fields[i].Nullable.Empty(),
+				starts:     at.starts,
+			}
+			at.starts[at.path] = n.Offset
 		}
 	}
 	return at

@@ -54,7 +54,7 @@ func isSameFault(e *kwire.Error, at location, input []byte) bool {
 	// Generated code refuses a count if even the smallest elements would not fit. Package layout
 	// goes on until one of them fails.
 	if e.Err == kwire.ErrBadLength && strings.HasPrefix(at.path, e.Path+"[") {
-		return 0 <= e.Offset && e.Offset <= at.fault.Offset
+		return e.Offset == at.starts[e.Path]
 	}
 
 	if at.section == nil {
@@ -71,11 +71,13 @@ func isSameFault(e *kwire.Error, at location, input []byte) bool {
 
 // isSameOffset reports whether e and the fault blame the same byte or, in two cases, the same varint.
 func isSameOffset(e *kwire.Error, at location, input []byte) bool {
+	usesNullAt := isStructArray(at.typ) && at.isNullable
+
 	switch {
 	case at.fault.Short:
 		// Package layout blames the byte that is missing.
 		return areInOneVarint(input, e.Offset, at.fault.Offset)
-	case e.Err == kwire.ErrNullNotAllowed && isStructArray(at.typ) && isPaddedNull(input[at.fault.Offset:]):
+	case e.Err == kwire.ErrNullNotAllowed && usesNullAt && isPaddedNull(input[at.fault.Offset:]):
 		// Known difference: Decoder.NullAt assumes that null is not padded.
 		return areInOneVarint(input, at.fault.Offset, e.Offset)
 	}
