@@ -1,0 +1,76 @@
+package pull
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+// storedRecord is in users' repositories, so it must stay readable. The checksum starts the SHA-256 of "abc".
+const storedRecord = `# Written by kgen pull. Commit this file.
+from https://example.com/p.git
+path schemas
+revision v1.2.0
+commit 0123456789012345678901234567890123456789
+
+file ba7816bf8f01cfea A b.json
+`
+
+func TestStoredRecord(t *testing.T) {
+	r, err := parseRecord(windows("# A license.\n" + storedRecord + "later key\n"))
+
+	check(t, err)
+	if diff := cmp.Diff(storedRecord, r.format()); diff != "" {
+		t.Error(diff)
+	}
+	if diff := cmp.Diff(map[string]string{"A b.json": checksum("abc")}, r.sums); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestEditedRecord(t *testing.T) {
+	const from = "https://example.com/p.git"
+	for name, tt := range map[string]struct {
+		old, new string
+		isValid  bool
+	}{
+		"scp":            {from, "git@example.com:team/p.git", true},
+		"port":           {from, "ssh://git@[::1]:2222/p", true},
+		"alias":          {from, "work:/srv/p", true},
+		"helper":         {from, "ext::true", false},
+		"scheme":         {from, "helper://example.com/p", false},
+		"option":         {from, "--upload-pack=true:p", false},
+		"hostOption":     {from, "ssh://-oX/p", false},
+		"hostCommand":    {from, "ssh://a$(true)/p", false},
+		"token":          {from, "https://token@example.com/p", false},
+		"escape":         {from, from + "\x1b[2J", false},
+		"revisionOption": {"v1.2.0", "--all", false},
+		"commitOption":   {"commit ", "commit --", false},
+		"parent":         {"A b.json", "../A.json", false},
+		"otherFile":      {"A b.json", "go.mod", false},
+		"conflict":       {"path", "<<<<<<< HEAD\npath", false},
+		"bothSides":      {"path", "revision v2\npath", false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, err := parseRecord(strings.Replace(storedRecord, tt.old, tt.new, 1))
+
+			if (err == nil) != tt.isValid {
+				t.Errorf("error %v, want valid: %t", err, tt.isValid)
+			}
+		})
+	}
+}
+
+func FuzzParseRecord(f *testing.F) {
+	f.Add(storedRecord)
+	f.Fuzz(func(t *testing.T, text string) {
+		r, err := parseRecord(text)
+		if err != nil {
+			return
+		}
+		if again, err := parseRecord(r.format()); err != nil || again.format() != r.format() {
+			t.Errorf("%q is read as %q, %v", r.format(), again.format(), err)
+		}
+	})
+}

@@ -1,0 +1,68 @@
+package schema
+
+import (
+	"context"
+	"fmt"
+	"io/fs"
+	"path"
+	"slices"
+
+	"github.com/kgen-go/kgen/internal/gotool/git"
+)
+
+// DefaultDownloadDir is the directory of the client schemas in Kafka's repository.
+const DefaultDownloadDir = clientSchemaDir
+
+// notices are the files at the top of a repository that accompany copies of its schemas.
+var notices = []string{"LICENSE", "NOTICE"}
+
+// IsDownloaded reports whether [Download] returns files with the given base name.
+func IsDownloaded(name string) bool {
+	return isSchema(name) && !isHidden(name) || slices.Contains(notices, name)
+}
+
+// Download fetches the schemas directly in dir. It returns the commit of the revision, and the unparsed
+// schemas and license notices by base name. It follows links, as long as they stay in the revision.
+func Download(ctx context.Context, mirror git.Mirror, revision, dir string) (string, map[string]string, error) {
+	commit, err := mirror.Fetch(ctx, revision, append(slices.Clip(notices), dir+"/")...)
+	if err != nil {
+		return "", nil, err
+	}
+
+	var trees gitTrees
+	defer trees.close()
+	root := &node{mode: fs.ModeDir}
+	if _, err := trees.mount(root, mirror.Repository, commit); err != nil {
+		return "", nil, err
+	}
+
+	var names []string
+	entries, _ := root.ReadDir(dir) // a missing directory has no schemas
+	for _, entry := range entries {
+		if !entry.IsDir() && isSchema(entry.Name()) && !isHidden(entry.Name()) {
+			names = append(names, path.Join(dir, entry.Name()))
+		}
+	}
+	if len(names) == 0 {
+		return "", nil, fmt.Errorf("no *.json files in %s; name their directory with -path", dir)
+	}
+	for _, name := range notices {
+		if isRegularEntry(root, name) {
+			names = append(names, name)
+		}
+	}
+
+	total := 0
+	files := map[string]string{}
+	for _, name := range names {
+		text, err := readFile(root, name)
+		if err != nil {
+			return "", nil, fmt.Errorf("%s: %w", name, err)
+		}
+		if total += len(text); total > maxUnpacked {
+			return "", nil, fmt.Errorf("the files in %s have more than %d bytes in total", dir, maxUnpacked)
+		}
+		files[path.Base(name)] = string(text)
+	}
+	return commit, files, nil
+}
