@@ -51,7 +51,7 @@ func TestCandidates(t *testing.T) {
 // A flag that takes a value must have candidates, unless the value is a file, an
 // address or free text.
 func TestFlagsHaveCandidates(t *testing.T) {
-	free := []string{"out", "file", "package", "templates", "licence", "license", "value", "pcap", "log", "write", "listen", "to", "version"}
+	free := []string{"out", "file", "package", "templates", "licence", "license", "value", "pcap", "log", "write", "listen", "to", "version", "from", "path"}
 	for _, c := range commands() {
 		if c.Options == nil {
 			continue

@@ -1,2 +1,2 @@
-// Package schemacmd implements kgen lint and compare.
+// Package schemacmd implements kgen pull, lint and compare.
 package schemacmd
