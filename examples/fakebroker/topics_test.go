@@ -82,3 +82,18 @@ func TestDefaultRequestDescribesAllConfigs(t *testing.T) {
 		t.Errorf("DescribeConfigs returned %+v, want both configurations", got)
 	}
 }
+
+func TestAddTopicKeepsExistingTopic(t *testing.T) {
+	b, c := start(t)
+	b.AddTopic("orders", 1)
+
+	b.AddTopic("orders", 4)
+
+	resp, err := c.Metadata(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(resp.Topics) != 1 || len(resp.Topics[0].Partitions) != 1 {
+		t.Errorf("Metadata lists %+v, want one topic with one partition", resp.Topics)
+	}
+}
