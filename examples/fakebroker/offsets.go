@@ -50,12 +50,13 @@ func (b *Broker) listOffsets(h *kafka.RequestHeader, req *kafka.ListOffsetsReque
 
 // findOffset returns the offset for a timestamp or a [kenum.OffsetSpec], and the
 // timestamp of the record that it has searched for. Either is -1 if there is none.
-func findOffset(p *records.Log, target int64) (offset, timestamp int64, err error) {
+// Like Kafka before it removes a segment, it can find the highest timestamp in a deleted record.
+func findOffset(p *partitionLog, target int64) (offset, timestamp int64, err error) {
 	offset, timestamp = -1, records.NoTimestamp
 	spec := kenum.OffsetSpec(target)
 	switch spec {
 	case kenum.OffsetSpecEarliest, kenum.OffsetSpecEarliestLocal:
-		return 0, timestamp, nil
+		return p.start, timestamp, nil
 	case kenum.OffsetSpecLatest:
 		return p.End(), timestamp, nil
 	case kenum.OffsetSpecLatestTiered, kenum.OffsetSpecEarliestPendingUpload:
@@ -66,7 +67,7 @@ func findOffset(p *records.Log, target int64) (offset, timestamp int64, err erro
 		switch {
 		case err != nil:
 			return 0, 0, err
-		case target >= 0 && rec.Timestamp >= target:
+		case target >= 0 && rec.Timestamp >= target && rec.Offset >= p.start:
 			return rec.Offset, rec.Timestamp, nil
 		case spec == kenum.OffsetSpecMaxTimestamp && (offset < 0 || rec.Timestamp > timestamp):
 			offset, timestamp = rec.Offset, rec.Timestamp

@@ -15,7 +15,7 @@ import (
 
 // A writer is an idempotent producer that writes to a partition.
 type writer struct {
-	partition *records.Log
+	partition *partitionLog
 	id        int64
 }
 
@@ -35,7 +35,7 @@ func isAfter(a, b int32) bool {
 }
 
 // sequencesOf returns the series and the sequence numbers of a batch for p, if it is idempotent.
-func sequencesOf(p *records.Log, data []byte) (key producerKey, s span, isIdempotent bool) {
+func sequencesOf(p *partitionLog, data []byte) (key producerKey, s span, isIdempotent bool) {
 	batch, _, err := records.ReadBatch(data, nil)
 	if err != nil || batch.ProducerID == records.NoProducerID {
 		return producerKey{}, span{}, false
@@ -45,7 +45,7 @@ func sequencesOf(p *records.Log, data []byte) (key producerKey, s span, isIdempo
 }
 
 // await notes that the producer must resend a rejected batch before any later one.
-func (b *Broker) await(p *records.Log, data []byte) {
+func (b *Broker) await(p *partitionLog, data []byte) {
 	key, rejected, isIdempotent := sequencesOf(p, data)
 	if !isIdempotent {
 		return
@@ -72,7 +72,7 @@ func (b *Broker) awaitAll(req *kafka.ProduceRequest) {
 }
 
 // admit rejects a batch that would overtake an awaited one. The caller must store any other batch.
-func (b *Broker) admit(p *records.Log, data []byte) kerror.Code {
+func (b *Broker) admit(p *partitionLog, data []byte) kerror.Code {
 	if len(b.awaited) == 0 {
 		return kerror.None
 	}

@@ -4,7 +4,8 @@
 //	go run github.com/kgen-go/kgen/examples/fakebroker/cmd [-listen ADDRESS] [TOPIC...]
 //
 // Each topic has one partition with three records. Without a name there is one
-// topic, orders. Clients can create more.
+// topic, orders. Clients can create more, and use the APIs of
+// [fakebroker.Broker.ServeAdmin].
 package main
 
 import (
@@ -59,6 +60,7 @@ func start(out io.Writer, listen string, topics []string) (*fakebroker.Broker, e
 	}
 
 	b := fakebroker.NewUnstarted()
+	b.ServeAdmin()
 	b.Log = func(err error) { log.Print(err) }
 	for i, topic := range topics {
 		if topic == "" || slices.Contains(topics[:i], topic) {
