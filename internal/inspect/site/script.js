@@ -45,6 +45,7 @@ const prepare = (example) => {
     return true;
   };
   example.addEventListener("keydown", (e) => {
+    if (e.altKey || e.metaKey) return; // the browser's shortcuts for Back and Forward
     const inBytes = bytes.indexOf(e.target), inLines = lines.indexOf(e.target);
     const steps = inBytes >= 0
       ? { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -16, ArrowDown: 16, Home: -inBytes, End: bytes.length - 1 - inBytes }
@@ -67,12 +68,18 @@ addEventListener("hashchange", markVersion);
 markVersion();
 
 // Links to sections scroll without changing the address, which selects the version.
+// Otherwise they behave like any link: they move the focus, and Back returns to them.
 for (const a of document.querySelectorAll(".sections a")) {
   a.addEventListener("click", (e) => {
+    if (e.altKey || e.ctrlKey || e.metaKey || e.shiftKey) return;
+    history.pushState(null, "");
+
     const section = document.getElementById(a.hash.slice(1));
     const details = section.closest("details");
     if (details) details.open = true;
     (details || section).scrollIntoView();
+    section.tabIndex = -1;
+    section.focus({ preventScroll: true });
     e.preventDefault();
   });
 }
