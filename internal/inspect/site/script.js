@@ -87,12 +87,14 @@ for (const a of document.querySelectorAll(".sections a")) {
 const search = document.getElementById("search");
 if (search) {
   const rows = [...document.querySelectorAll(".index tbody tr")];
+  // Kafka's protocol guide spells RackId as rack_id.
+  const fold = (text) => text.toLowerCase().replaceAll("_", "");
   const filter = () => {
-    const wanted = search.value.trim().toLowerCase(), parts = wanted.split(/\s+/);
+    const wanted = fold(search.value.trim()), parts = wanted.split(/\s+/);
     let count = 0, first = null;
     for (const row of rows) {
-      const key = row.cells[0].textContent, name = row.cells[1].textContent.toLowerCase();
-      const hit = wanted === key || parts.every((part) => name.includes(part) || row.dataset.words.includes(part));
+      const key = row.cells[0].textContent, name = fold(row.cells[1].textContent), words = fold(row.dataset.words);
+      const hit = wanted === key || parts.every((part) => name.includes(part) || words.includes(part));
       row.hidden = !hit;
       if (!hit) continue;
       count++;
