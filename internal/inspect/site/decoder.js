@@ -56,6 +56,18 @@
   // orders, up to offset 42.
   const example = "00000029 0015 0002 00000007 0002 6d65 00 02 07 6f7264657273 02 00000000 000000000000002a 00 00 00007530 00";
 
+  // A file that arrives while the program is loading waits in the file field.
+  const dropping = (on) => document.body.classList.toggle("dropping", on);
+  addEventListener("dragover", (e) => { e.preventDefault(); dropping(true); });
+  addEventListener("dragleave", (e) => { if (!e.relatedTarget) dropping(false); });
+  addEventListener("drop", (e) => {
+    e.preventDefault();
+    dropping(false);
+    if (!e.dataTransfer.files.length) return;
+    get("file").files = e.dataTransfer.files;
+    get("file").dispatchEvent(new Event("change"));
+  });
+
   const ready = (messages) => {
     get("loading").hidden = true;
     get("example").disabled = false;
@@ -74,18 +86,9 @@
     get("pasted").addEventListener("keydown", (e) => { if (e.key === "Enter" && (e.ctrlKey || e.metaKey)) decode(); });
     get("file").addEventListener("change", (e) => take(e.target.files[0]));
     get("answer").addEventListener("toggle", (e) => toggled(e.target), { capture: true }); // it does not bubble
-    const dropping = (on) => document.body.classList.toggle("dropping", on);
-    addEventListener("dragover", (e) => { e.preventDefault(); dropping(true); });
-    addEventListener("dragleave", (e) => { if (!e.relatedTarget) dropping(false); });
-    addEventListener("drop", (e) => {
-      e.preventDefault();
-      dropping(false);
-      if (!e.dataTransfer.files.length) return;
-      get("file").files = e.dataTransfer.files;
-      take(e.dataTransfer.files[0]);
-    });
     addEventListener("hashchange", follow);
     follow();
+    take(get("file").files[0]); // unless the link has replaced it
   };
   // The program is in a script, because pages opened from a disk can load only
   // scripts.
