@@ -1,0 +1,38 @@
+package site_test
+
+import (
+	"testing"
+
+	"github.com/chromedp/cdproto/emulation"
+)
+
+// styleOf returns a computed property of the first visible element that matches a selector.
+func styleOf(t *testing.T, b *browser, selector, property string) string {
+	t.Helper()
+	return eval[string](t, b, "getComputedStyle("+shown(selector)+"[0])."+property)
+}
+
+// What a background says must survive a contrast theme, a printer and color blindness.
+func TestMeaningfulColors(t *testing.T) {
+	b := open(t)
+	call(t, b, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
+		Features: []*emulation.MediaFeature{{Name: "forced-colors", Value: "active"}},
+	})
+	b.goTo(t, "DeleteRecords.html")
+
+	b.hover(t, shown(".bytes b")+"[0]")
+
+	ground := eval[string](t, b, "getComputedStyle(document.body).backgroundColor")
+	for _, selector := range []string{".bytes .on", ".tree .on", ".bytes .c-rpc-header", ".legend span", "[aria-current]"} {
+		if styleOf(t, b, selector, "backgroundColor") == ground {
+			t.Errorf("with forced colors, %s has the background of the page", selector)
+		}
+		if styleOf(t, b, selector, "printColorAdjust") != "exact" {
+			t.Errorf("%s is printed without its background", selector)
+		}
+	}
+	if styleOf(t, b, ".bytes .c-tagged-fields", "textDecorationLine") == "none" {
+		t.Error("only the color distinguishes tagged fields")
+	}
+	b.checkPages(t)
+}
