@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/chromedp"
 )
 
 // styleOf returns a computed property of the first visible element that matches a selector.
@@ -33,6 +34,23 @@ func TestMeaningfulColors(t *testing.T) {
 	}
 	if styleOf(t, b, ".bytes .c-tagged-fields", "textDecorationLine") == "none" {
 		t.Error("only the color distinguishes tagged fields")
+	}
+	b.checkPages(t)
+}
+
+// On a phone, only the table of versions may scroll sideways, and the keyboard must reach it.
+func TestSidewaysScrolling(t *testing.T) {
+	b := open(t)
+	b.run(t, chromedp.EmulateViewport(375, 667))
+	b.goTo(t, "Fetch.html")
+
+	b.run(t, chromedp.Evaluate[chromedp.Void](`document.querySelector("details").open = true`))
+
+	wide := eval[[]string](t, b, shown("pre, .wide")+`
+		.filter(e => e.scrollWidth > e.clientWidth && !e.matches("[tabindex]:has(.matrix)"))
+		.map(e => e.id || e.firstChild.className)`)
+	if len(wide) > 0 {
+		t.Errorf("these parts scroll sideways: %q", wide)
 	}
 	b.checkPages(t)
 }
