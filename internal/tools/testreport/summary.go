@@ -20,6 +20,7 @@ type summary struct {
 	elsewhere int            // the number of all other skipped tests
 
 	started    bool     // whether go test got as far as any package
+	tested     bool     // whether a package with test files passed
 	unfinished []string // packages
 	unbuilt    []string // packages, with or without tests
 }
@@ -38,6 +39,7 @@ func (s *summary) trackPackage(e event) {
 		s.started = true
 		s.unfinished = append(s.unfinished, e.Package)
 	case "pass", "fail", "skip":
+		s.tested = s.tested || e.Action == "pass"
 		s.unfinished = slices.DeleteFunc(s.unfinished, func(pkg string) bool { return pkg == e.Package })
 	case "build-fail":
 		s.unbuilt = append(s.unbuilt, e.ImportPath)
@@ -58,6 +60,14 @@ func (s *summary) failUnfinished() {
 	}
 	if !s.started {
 		s.fail(test{pkg: "go test"})
+	}
+}
+
+// failIfEmpty adds a failure if there were test files but no test, as when -run names a test that is gone.
+func (s *summary) failIfEmpty() {
+	hasResults := s.passed > 0 || s.failures() > 0 || s.elsewhere > 0 || len(s.lacking) > 0
+	if s.tested && !hasResults {
+		s.fail(test{pkg: "go test, which selected no test"})
 	}
 }
 
