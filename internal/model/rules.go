@@ -2,6 +2,7 @@ package model
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/kgen-go/kgen/internal/schema"
 )
@@ -27,15 +28,11 @@ type Rule struct {
 // Rules returns all rules, grouped by subject. The caller may change the
 // result.
 func Rules() []Rule {
-	var all []Rule
-	for _, group := range [][]Rule{
+	return slices.Concat(
 		fileRules(), messageRules(), versionRules(), structRules(), fieldRules(), tagRules(), defaultRules(),
 		commonStructRules(), setRules(), coordinatorRules(), headerRules(),
 		suspiciousRules(), goRules(),
-	} {
-		all = append(all, group...)
-	}
-	return all
+	)
 }
 
 func rulesByID() map[string]Rule {
