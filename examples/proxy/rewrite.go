@@ -59,7 +59,7 @@ var listedTopics = kframe.Join(
 
 // dropShadowed keeps a response from listing two topics under one name. Of such a pair, it
 // keeps the topic that a request for the name reaches. Otherwise a client could fetch the
-// other one by its ID.
+// other one by its ID. It misses a pair that DescribeTopicPartitions puts on different pages.
 func (p *Proxy) dropShadowed(f kframe.Frame) ([]byte, error) {
 	if p.Prefix == "" {
 		return f.Content, nil
