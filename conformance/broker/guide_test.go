@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	_ "github.com/kgen-go/kgen/internal/testing/offline"
 )
 
 const root = "../.."

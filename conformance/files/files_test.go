@@ -17,6 +17,7 @@ import (
 
 	"github.com/kgen-go/kgen/conformance/internal/cluster"
 	"github.com/kgen-go/kgen/gen/kafka"
+	_ "github.com/kgen-go/kgen/internal/testing/offline"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"

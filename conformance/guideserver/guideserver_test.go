@@ -17,6 +17,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kversion"
 
 	"github.com/kgen-go/kgen/conformance/internal/cluster"
+	_ "github.com/kgen-go/kgen/internal/testing/offline"
 )
 
 const (

@@ -17,6 +17,7 @@ import (
 	"github.com/kgen-go/kgen/conformance/internal/python"
 	"github.com/kgen-go/kgen/examples/client"
 	"github.com/kgen-go/kgen/examples/fakebroker"
+	_ "github.com/kgen-go/kgen/internal/testing/offline"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kwire/records"
 )

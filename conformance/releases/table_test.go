@@ -17,6 +17,7 @@ import (
 
 	"github.com/kgen-go/kgen/conformance/internal/jars"
 	"github.com/kgen-go/kgen/internal/compare"
+	_ "github.com/kgen-go/kgen/internal/testing/offline"
 	"github.com/kgen-go/kgen/internal/testing/program"
 )
 

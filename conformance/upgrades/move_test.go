@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/conformance/internal/jars"
+	_ "github.com/kgen-go/kgen/internal/testing/offline"
 )
 
 // TestMoveToNewRelease follows docs/release.md from Kafka 3.9.1 to 4.4.0, for the whole

@@ -19,6 +19,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kfake"
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	_ "github.com/kgen-go/kgen/internal/testing/offline"
 )
 
 // A counter counts the requests that a client has sent.

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	_ "github.com/kgen-go/kgen/internal/testing/offline"
 )
 
 // Building a site takes longer than most tests, so they share their sites.

@@ -11,6 +11,8 @@ import (
 	"strconv"
 	"testing"
 	"time"
+
+	_ "github.com/kgen-go/kgen/internal/testing/offline"
 )
 
 // BenchmarkThroughput sends Produce requests of 64 KiB to a server that answers

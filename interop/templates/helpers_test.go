@@ -8,6 +8,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"testing"
+
+	_ "github.com/kgen-go/kgen/internal/testing/offline"
 )
 
 const (

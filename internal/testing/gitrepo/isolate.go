@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/kgen-go/kgen/internal/testing/offline"
 )
 
 // config replaces the user's settings, which may sign commits or run hooks. Git has defaults for
@@ -20,7 +22,7 @@ const config = `[user]
 
 // Isolated returns env as it must be for a command that may run git in a test's own repository.
 // That git ignores the settings of the user and the system, and the repository of a hook that
-// started the test.
+// started the test. It cannot use the network.
 func Isolated(t *testing.T, env []string) []string {
 	t.Helper()
 	return append(slices.DeleteFunc(slices.Clone(env), isPersonal), replacements(t)...)
@@ -56,5 +58,5 @@ func replacements(t *testing.T) []string {
 	if err := os.WriteFile(file, []byte(config), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	return []string{"GIT_CONFIG_GLOBAL=" + file, "GIT_CONFIG_NOSYSTEM=1"}
+	return []string{"GIT_CONFIG_GLOBAL=" + file, "GIT_CONFIG_NOSYSTEM=1", offline.OnlyFiles, offline.Redirect}
 }
