@@ -15,14 +15,6 @@ var recordClaims = []claim{
 		run:  fetchInsideBatch,
 		want: "offsets [1 2 3]",
 	},
-	{
-		name: "ProduceKeepsLastBatchOfPartition",
-		quotes: []quote{
-			{"ProduceRequest.TopicData.PartitionData", "stores only its last batch, and reports no error"},
-		},
-		run:  producePartitionTwice,
-		want: "2 records",
-	},
 }
 
 // fetchInsideBatch fetches offset 2, from a log with the batches [0] and [1 2 3].
@@ -39,16 +31,4 @@ func fetchInsideBatch(c *client) string {
 		offsets = append(offsets, r.Offset)
 	}
 	return fmt.Sprint("offsets ", offsets)
-}
-
-// producePartitionTwice sends a batch of one record and a batch of two in the same request.
-func producePartitionTwice(c *client) string {
-	tp := c.newTopic()
-	req := c.newProduce(tp, 0, nil, currentRecord())
-	second := c.newProduce(tp, 0, nil, currentRecord(), currentRecord())
-	req.Acks, req.TopicData = -1, append(req.TopicData, second.TopicData...)
-
-	call(c, req)
-
-	return fmt.Sprint(c.remaining(tp, 0), " records")
 }

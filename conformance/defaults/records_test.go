@@ -18,6 +18,7 @@ var recordTrials = map[string]trial{
 	"DeleteRecordsRequest.Topics.Partitions.Offset":    {deleteRecords, "0 of 2 records remain", "1 of 2 records remain"},
 	"DeleteRecordsRequest.Topics.Partitions":           {deleteInTopic, "1 records remain", "0 records remain"},
 	"ProduceRequest.TopicData.PartitionData.Records":   {retainRecord, "0 records remain", "1 records remain"},
+	"ProduceRequest.TopicData.PartitionData":           {produceTwoBatches, "2 of 3 records stored", "3 of 3 records stored"},
 	"ProduceRequest.Acks":                              {produceWithAcks, "no response", responds},
 	"FetchRequest.Topics.Partitions.PartitionMaxBytes": {fetchTwoPartitions, "1 and 0 records", "2 and 2 records"},
 	"FetchRequest.MaxWaitMs":                           {fetchWithMaxWait, responds, waits},
@@ -318,4 +319,22 @@ func initProducer(c *client, set bool) kwire.Message {
 		return call(c, req) // the broker may still be waiting for its first producer IDs
 	}
 	return send(c, req)
+}
+
+// produceTwoBatches sends a batch of one record and a batch of two to the same partition.
+func produceTwoBatches(c *client, separately bool) string {
+	tp := c.newTopic()
+	first := c.newProduce(tp, 0, nil, currentRecord())
+	second := c.newProduce(tp, 0, nil, currentRecord(), currentRecord())
+	first.Acks, second.Acks = -1, -1
+
+	if separately {
+		call(c, first)
+		call(c, second)
+	} else {
+		first.TopicData = append(first.TopicData, second.TopicData...)
+		call(c, first)
+	}
+
+	return fmt.Sprint(c.remaining(tp, 0), " of 3 records stored")
 }
