@@ -36,7 +36,8 @@ func (b *Broker) alterConfigs(
 			answer.ErrorCode = kerror.UnknownTopicOrPartition
 		default:
 			configs, code := withChanges(t.configs, asked.Configs)
-			if answer.ErrorCode = code; code == kerror.None && !req.ValidateOnly {
+			answer.ErrorCode = code
+			if code == kerror.None && !req.ValidateOnly {
 				t.configs = configs
 			}
 		}

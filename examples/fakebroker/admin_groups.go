@@ -47,7 +47,8 @@ func (b *Broker) offsetDelete(_ *kafka.RequestHeader, req *kafka.OffsetDeleteReq
 			if code == kerror.None && b.isSubscribed(req.GroupId, asked.Name) {
 				code = kerror.GroupSubscribedToTopic
 			}
-			if resp.Topics[i].Partitions[j].ErrorCode = code; code != kerror.None {
+			if code != kerror.None {
+				resp.Topics[i].Partitions[j].ErrorCode = code
 				continue
 			}
 

@@ -15,7 +15,7 @@ import (
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
-// These tests cover what TestFakeAdmin in conformance/broker cannot compare with Kafka.
+// TestFakeAdmin in conformance/broker has further cases, which it compares with Kafka.
 
 // newAdminBroker has the topic orders, with three records and a commit of billing in both partitions.
 func newAdminBroker(t *testing.T) *Broker {
@@ -166,5 +166,16 @@ func TestAdminLimits(t *testing.T) {
 
 	if d := cmp.Diff([]kerror.Code{kerror.None, kerror.InvalidPartitions, kerror.InvalidRequest}, got); d != "" {
 		t.Errorf("codes (-want +got):\n%s", d)
+	}
+}
+
+func TestGroupIsListedAfterItsOffsetsAreDeleted(t *testing.T) {
+	conn := dial(t, newAdminBroker(t))
+
+	do(t, conn, deletingOffsets())
+
+	groups := do(t, conn, kafka.NewListGroupsRequest()).Groups
+	if len(groups) != 1 || groups[0].GroupState != "Empty" {
+		t.Errorf("ListGroups returns %+v, want one empty group", groups)
 	}
 }
