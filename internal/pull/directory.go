@@ -33,11 +33,18 @@ func readDirectory(path string) (*directory, error) {
 
 	if _, found := d.modes[recordName]; found {
 		if d.record, err = parseRecord(d.texts[recordName]); err != nil {
-			return nil, fmt.Errorf("cannot use %s: %w\nrestore the version that belongs to the schemas, "+
-				"or move it away if kgen pull did not write it", d.join(recordName), err)
+			return nil, d.recordError(err)
 		}
 	}
 	return d, nil
+}
+
+func (d *directory) recordError(err error) error {
+	remedy := "restore the version that belongs to the schemas"
+	if errors.Is(err, errUnknownKey) {
+		remedy = "use a newer kgen"
+	}
+	return fmt.Errorf("cannot use %s: %w\n%s, or move the file away if kgen pull did not write it", d.join(recordName), err, remedy)
 }
 
 func (d *directory) read(entry fs.DirEntry) error {
@@ -55,6 +62,35 @@ func (d *directory) read(entry fs.DirEntry) error {
 	text, err := os.ReadFile(d.join(name))
 	d.texts[name] = string(text)
 	return err
+}
+
+// checkNotProject returns an error for the top of a module or repository. If its LICENSE
+// equaled upstream's, it would become a copy, which later pulls replace or delete.
+func (d *directory) checkNotProject() error {
+	for _, name := range []string{"go.mod", ".git"} {
+		if _, found := d.modes[name]; found {
+			return fmt.Errorf("cannot pull into a directory with %s, whose LICENSE is your project's; "+
+				"name a subdirectory, such as %s", name, d.join("upstream"))
+		}
+	}
+	return nil
+}
+
+// absent is the checksum of a missing file.
+const absent = ""
+
+// sum returns the checksum of the named file.
+func (d *directory) sum(name string) string {
+	if text, found := d.texts[name]; found {
+		return checksum(text)
+	}
+	return absent
+}
+
+// isMerged reports whether an interrupted pull has already merged the named file.
+func (d *directory) isMerged(name string) bool {
+	merge, found := d.record.merges[name]
+	return found && merge.sum == d.sum(name)
 }
 
 func (d *directory) join(name string) string { return filepath.Join(d.path, name) }

@@ -3,6 +3,7 @@ package pull
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/kgen-go/kgen/internal/gotool/git"
 	"github.com/kgen-go/kgen/internal/schema"
@@ -14,16 +15,24 @@ type snapshot struct {
 	texts  map[string]string // by name
 }
 
-// download fetches the revision of o.
-func download(ctx context.Context, o Origin) (*snapshot, error) {
-	mirror, err := git.NewMirror(o.From)
+// download fetches the revision of o or, if o has a commit, that commit from the revision's history.
+func download(ctx context.Context, o Origin, format git.ObjectFormat) (*snapshot, error) {
+	mirror, err := git.NewMirror(o.From, format)
 	if err != nil {
 		return nil, err
 	}
 	defer mirror.Remove()
 
-	var texts map[string]string
-	if o.Commit, texts, err = schema.Download(ctx, mirror, o.Revision, o.Path); err != nil {
+	if o.Commit == "" {
+		o.Commit, err = mirror.FetchCommit(ctx, o.Revision)
+	} else {
+		err = mirror.FetchAncestor(ctx, o.Commit, o.Revision)
+	}
+	if err != nil {
+		return nil, err
+	}
+	texts, err := schema.Download(ctx, mirror, o.Commit, o.Path)
+	if err != nil {
 		return nil, err
 	}
 
@@ -37,12 +46,20 @@ func download(ctx context.Context, o Origin) (*snapshot, error) {
 	return &snapshot{record{Origin: o, sums: sums}, texts}, nil
 }
 
-// downloadBases fetches the recorded commit. It asks the repository at from first, because
-// the recorded one may have moved there.
-func downloadBases(ctx context.Context, r record, from string) (*snapshot, error) {
-	bases, err := download(ctx, Origin{From: from, Path: r.Path, Revision: r.Commit})
-	if err != nil && from != r.From {
-		return downloadBases(ctx, r, r.From)
+// downloadBases fetches the commit of old. It asks the repository at from first, because the
+// recorded one may have moved there. It asks by name last, because that can download a whole history.
+func downloadBases(ctx context.Context, old Origin, from string) (bases *snapshot, err error) {
+	var byHash, byName []Origin
+	for _, address := range slices.Compact([]string{from, old.From}) {
+		byHash = append(byHash, Origin{From: address, Path: old.Path, Revision: old.Commit})
+		byName = append(byName, Origin{From: address, Path: old.Path, Revision: old.Revision, Commit: old.Commit})
+	}
+
+	for _, o := range slices.Concat(byHash, byName) {
+		bases, err = download(ctx, o, git.FormatOf(old.Commit))
+		if err == nil || ctx.Err() != nil {
+			break
+		}
 	}
 	return bases, err
 }

@@ -3,8 +3,8 @@ package pull
 // This file gives the revision "latest" its meaning: of 3.9.1, v3.10.0 and 4.0.0-rc1, it is v3.10.0.
 
 import (
-	"context"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -13,38 +13,39 @@ import (
 	"github.com/kgen-go/kgen/internal/gotool/git"
 )
 
-// versionTag matches a release or, with a suffix, a candidate. It does not match Kafka's branches, such as 4.1.
-var versionTag = regexp.MustCompile(`^v?(\d+(?:\.\d+){2,})(-.+)?$`)
+const latestRevision = "latest"
 
-// resolveLatest returns the highest release of a repository. If the current revision is
-// later, it returns that instead, and the release as skipped.
-func resolveLatest(ctx context.Context, from, current string) (revision, skipped string, err error) {
-	mirror, err := git.NewMirror(from)
-	if err != nil {
-		return "", "", err
-	}
-	defer mirror.Remove()
-	tags, err := mirror.Tags(ctx)
-	if err != nil {
-		return "", "", fmt.Errorf("cannot list the tags of %s: %w", from, err)
-	}
+// versionTag matches a release, or a candidate that precedes it. It matches neither Kafka's
+// branches, such as 4.1, nor other suffixes, because 1.1.0-fork.1 may well follow 1.1.0.
+var versionTag = regexp.MustCompile(`^v?(\d+(?:\.\d+){2,})(?i:-(?:rc|alpha|beta)(?:[.-]?\d+)?)?$`)
 
-	releases := slices.DeleteFunc(tags, func(tag string) bool { return !isRelease(tag) })
+// resolveLatest returns the highest release of the remote, whose address is from. If the old
+// revision is a later candidate there, it returns that instead, and the release as skipped.
+func resolveLatest(remote git.Remote, from string, old Origin) (revision, skipped string, err error) {
+	releases := slices.DeleteFunc(slices.Sorted(maps.Keys(remote.Tags)), func(tag string) bool { return !isRelease(tag) })
 	if len(releases) == 0 {
 		return "", "", fmt.Errorf("no tag of %s looks like 1.2.3 or v1.2.3; name a tag or a branch", from)
 	}
 	latest := slices.MaxFunc(releases, compareVersions)
 
+	current := strings.TrimPrefix(old.Revision, "refs/tags/")
+	mayBeAhead := fmt.Errorf("the schemas are from %s, which may be ahead of the latest release; "+
+		"to move anyway, write %s in place of latest", current, latest)
+
 	switch {
 	case current == "":
 		return latest, "", nil
-	case !versionTag.MatchString(current):
-		return "", "", fmt.Errorf("the schemas are from %s, which may be ahead of the latest release; "+
-			"to move anyway, write %s in place of latest", current, latest)
-	case compareVersions(current, latest) > 0:
+	case !versionTag.MatchString(current) || remote.IsBranch(current):
+		return "", "", mayBeAhead
+	case compareVersions(current, latest) <= 0:
+		return latest, "", nil
+	case remote.IsTag(current):
 		return current, latest, nil
+	case from != old.From: // each repository has its own numbers
+		return latest, "", nil
+	default: // the higher tag has been deleted
+		return "", "", mayBeAhead
 	}
-	return latest, "", nil
 }
 
 func isRelease(tag string) bool { return versionTag.MatchString(tag) && !strings.Contains(tag, "-") }

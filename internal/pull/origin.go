@@ -40,7 +40,7 @@ var (
 	// refName matches neither an option nor the syntax of a refspec.
 	refName = regexp.MustCompile(`^[^-+:*^~ ][^:*^~ ]*$`)
 
-	commitHash = regexp.MustCompile(`^[0-9a-f]{40,64}$`)
+	commitHash = regexp.MustCompile(`^[0-9a-f]{40}([0-9a-f]{24})?$`)
 )
 
 // check returns an error if the address, path or revision is unfit for git or the record.
@@ -64,4 +64,7 @@ func isCopyName(name string) bool {
 	return isBaseName && isPrintable(name) && schema.IsDownloaded(name)
 }
 
-func isPrintable(text string) bool { return printable.Line(text) == text }
+// isPrintable reports whether text can end a line of the record, where trailing blanks do not count.
+func isPrintable(text string) bool {
+	return printable.Line(text) == text && strings.TrimRight(text, " \t") == text
+}

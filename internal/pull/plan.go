@@ -16,7 +16,8 @@ type plan struct {
 	dir      *directory
 	upstream *snapshot
 	result   Result
-	merged   map[string]string // the new text of result.Merged and result.Conflicted
+	merged   map[string]string  // the new text of result.Merged and result.Conflicted
+	outcomes map[string]outcome // of the same files
 }
 
 func newPlan(ctx context.Context, dir *directory, upstream *snapshot) (*plan, error) {
@@ -30,6 +31,7 @@ func newPlan(ctx context.Context, dir *directory, upstream *snapshot) (*plan, er
 		upstream: upstream,
 		result:   Result{Old: dir.record.Origin, New: upstream.record.Origin},
 		merged:   map[string]string{},
+		outcomes: map[string]outcome{},
 	}
 	diverged, blocking := p.classify()
 	if len(blocking) > 0 {
@@ -49,19 +51,18 @@ func newPlan(ctx context.Context, dir *directory, upstream *snapshot) (*plan, er
 func (p *plan) classify() (diverged, blocking []string) {
 	r := &p.result
 	for _, name := range namesIn(p.dir.record.sums, p.upstream.record.sums) {
-		const absent = ""
-		base, ours, theirs := p.dir.record.sums[name], absent, p.upstream.record.sums[name]
-		if text, found := p.dir.texts[name]; found {
-			ours = checksum(text)
-		}
+		base, ours, theirs := p.dir.record.sums[name], p.dir.sum(name), p.upstream.record.sums[name]
 
 		switch {
+		case p.dir.isMerged(name):
+			diverged = append(diverged, name)
 		case ours == theirs:
 		case ours == absent:
 			r.Added = append(r.Added, name)
 		case base == absent:
 			blocking = append(blocking, name)
 		case theirs == base: // only the user has changed it
+			r.Different = append(r.Different, name)
 		case ours == base && theirs == absent:
 			r.Removed = append(r.Removed, name)
 		case ours == base:
@@ -87,7 +88,7 @@ func blockedError(dir *directory, names []string) error {
 			"rename yours or move them away, and pull again", dir.list(names))
 	}
 	return fmt.Errorf("these files differ from upstream, and no SOURCE says where they came from:%s\n"+
-		"if you have not edited them, delete the old copies and pull again\n"+
+		"if they are unedited copies or unrelated files, move them away and pull again\n"+
 		"to keep your edits, pull their original revision into an empty directory, copy its SOURCE to %s, and pull again",
 		dir.list(names), dir.path)
 }
@@ -97,7 +98,7 @@ func blockedError(dir *directory, names []string) error {
 func (p *plan) checkNames() error {
 	taken := map[string]string{}
 	for name := range p.dir.modes {
-		if !slices.Contains(p.result.Removed, name) {
+		if _, isRemoved := slices.BinarySearch(p.result.Removed, name); !isRemoved {
 			taken[strings.ToLower(name)] = name
 		}
 	}

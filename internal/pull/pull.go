@@ -10,6 +10,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/kgen-go/kgen/internal/gotool/git"
 	"github.com/kgen-go/kgen/internal/schema"
 )
 
@@ -17,12 +18,24 @@ const kafkaRepository = "https://github.com/apache/kafka.git"
 
 // A Result describes a completed pull. Each list has sorted file names.
 type Result struct {
-	Old, New Origin // Old is zero after the first pull
-	Skipped  string // the latest release, if the directory was already past it
+	Old, New    Origin // Old is zero after the first pull
+	Skipped     string // the latest release, if the directory was already past it
+	IsBranch    bool   // the new revision is a branch
+	TagHasMoved bool   // both revisions are one tag, with different commits
 
 	Added, Changed, Removed []string // copies without edits
 	Merged, Conflicted      []string // edited copies that upstream has changed
 	Orphaned                []string // edited copies that upstream has removed; now the user's own
+	Clashes                 []Clash  // in Merged and Conflicted
+
+	// Different has the copies that now differ from upstream's. It has two sorted parts: first
+	// the files that no other list has, which may be stale, and then the merged ones.
+	Different []string
+}
+
+// NeedsAttention reports whether the user must resolve something before generating code.
+func (r *Result) NeedsAttention() bool {
+	return len(r.Conflicted) > 0 || len(r.Orphaned) > 0 || len(r.Clashes) > 0
 }
 
 // Run updates the directory at path to the wanted revision. From and Path default to the
@@ -31,6 +44,9 @@ type Result struct {
 func Run(ctx context.Context, path string, wanted Origin, announce func(Origin)) (*Result, error) {
 	dir, err := readDirectory(path)
 	if err != nil {
+		return nil, err
+	}
+	if err := dir.checkNotProject(); err != nil {
 		return nil, err
 	}
 	if err := checkResolved(dir); err != nil {
@@ -45,15 +61,29 @@ func Run(ctx context.Context, path string, wanted Origin, announce func(Origin))
 	}
 
 	announce(wanted)
+	return update(ctx, dir, wanted)
+}
+
+// update is the part of [Run] that needs the network.
+func update(ctx context.Context, dir *directory, wanted Origin) (*Result, error) {
+	cannotPull := func(err error) error {
+		return fmt.Errorf("cannot pull %s from %s: %w", wanted.Revision, wanted.From, err)
+	}
+	remote, err := git.ListRemote(ctx, wanted.From)
+	if err != nil {
+		return nil, cannotPull(err)
+	}
+
+	old := dir.record.Origin
 	var skipped string
-	if wanted.Revision == "latest" {
-		if wanted.Revision, skipped, err = resolveLatest(ctx, wanted.From, old.Revision); err != nil {
+	if wanted.Revision == latestRevision {
+		if wanted.Revision, skipped, err = resolveLatest(remote, wanted.From, old); err != nil {
 			return nil, err
 		}
 	}
-	upstream, err := download(ctx, wanted)
+	upstream, err := download(ctx, wanted, remote.Format)
 	if err != nil {
-		return nil, fmt.Errorf("cannot pull %s from %s: %w", wanted.Revision, wanted.From, err)
+		return nil, withAdvice(cannotPull(err), wanted.Revision, remote, old.Commit)
 	}
 
 	p, err := newPlan(ctx, dir, upstream)
@@ -63,6 +93,11 @@ func Run(ctx context.Context, path string, wanted Origin, announce func(Origin))
 	if err := p.apply(ctx); err != nil {
 		return nil, err
 	}
-	p.result.Skipped = skipped
-	return &p.result, nil
+
+	r := &p.result
+	isSameTag := wanted.From == old.From && wanted.Revision == old.Revision && remote.IsTag(old.Revision)
+	r.TagHasMoved = isSameTag && r.New.Commit != old.Commit
+	r.IsBranch = remote.IsBranch(wanted.Revision)
+	r.Skipped = skipped
+	return r, nil
 }

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/kgen-go/kgen/internal/testing/gitrepo"
 )
@@ -43,13 +44,20 @@ func write(t *testing.T, dir string, texts files) {
 }
 
 func read(t *testing.T, dir string) files {
-	d, err := readDirectory(dir)
+	entries, err := os.ReadDir(dir)
 	check(t, err)
-	return d.texts
+
+	texts := files{}
+	for _, entry := range entries {
+		text, err := os.ReadFile(filepath.Join(dir, entry.Name()))
+		check(t, err)
+		texts[entry.Name()] = string(text)
+	}
+	return texts
 }
 
-// publish returns a new repository with the tags v1, v2 and so on, one for each change.
-func publish(t *testing.T, changes ...files) (repository string) {
+// useGit isolates git, or skips the test.
+func useGit(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts git many times")
 	}
@@ -57,15 +65,23 @@ func publish(t *testing.T, changes ...files) (repository string) {
 		t.Skip("needs git")
 	}
 	gitrepo.Isolate(t)
-	t.Setenv("GIT_ALLOW_PROTOCOL", "file")
+}
+
+// publish returns a new repository with the tags v1, v2 and so on, one for each change.
+func publish(t *testing.T, changes ...files) (repository string) {
+	return publishWithFormat(t, "sha1", changes...)
+}
+
+func publishWithFormat(t *testing.T, format string, changes ...files) (repository string) {
+	useGit(t)
 
 	repository = t.TempDir()
-	gitrepo.Git(t, repository, "init", "-q")
+	gitrepo.Git(t, repository, "init", "-q", "--object-format="+format)
 	gitrepo.Git(t, repository, "config", "uploadpack.allowFilter", "true")
 	for i, change := range changes {
 		write(t, repository, change)
 		gitrepo.Commit(t, repository)
-		gitrepo.Git(t, repository, "tag", "v"+strconv.Itoa(i+1))
+		gitrepo.Git(t, repository, "tag", "-m", "Release", "v"+strconv.Itoa(i+1))
 	}
 	return repository
 }
@@ -101,6 +117,11 @@ func TestOutcomes(t *testing.T) {
 		"orphaned.json":       {baseText, ourText, "", ourText},
 		"merged.json":         {baseText, ourText, theirText, mergedText},
 		"mergedWindows.json":  {baseText, windows(ourText), theirText, windows(mergedText)},
+		"trimmed.json":        {"a \nb", "a\nb\n", "a \nB", "a \nB"},
+		"trimmedRemoved.json": {"a \nb", "a\nb\n", "", ""},
+		"trimmedMerged.json":  {"a\nb \nc", ourText, "a\nb \nC", mergedText},
+		"LICENSE.txt":         {"", "", theirText, theirText},
+		"NOTICE.md":           {baseText, baseText, theirText, theirText},
 		"conflicted.json":     {"a\n", "b\n", "c\n", "<<<<<<< yours\nb\n=======\nc\n>>>>>>> v2\n"},
 	} {
 		base[name], ours[name], theirs[name], want[name] = tt.base, tt.ours, tt.theirs, tt.want
@@ -108,8 +129,13 @@ func TestOutcomes(t *testing.T) {
 	repository := publish(t, base, theirs)
 	dir := edited(t, repository, ours)
 
-	check(t, pull(dir, Origin{Revision: "v2"}))
+	result, err := Run(t.Context(), dir, Origin{Revision: "v2"}, func(Origin) {})
 
+	check(t, err)
+	different := []string{"edited.json", "conflicted.json", "merged.json", "mergedWindows.json", "trimmedMerged.json"}
+	if diff := cmp.Diff(different, result.Different); diff != "" {
+		t.Errorf("different copies: %s", diff)
+	}
 	got := read(t, dir)
 	for name := range want {
 		if diff := cmp.Diff(want[name], got[name]); diff != "" {
@@ -129,6 +155,9 @@ func TestRefusalWritesNothing(t *testing.T) {
 		"noRecord":  {files{recordName: ""}, files{"A.json": theirText}, "no SOURCE"},
 		"markers":   {files{"A.json": windows("<<<<<<< yours\n")}, files{"B.json": theirText}, "first resolve"},
 		"binary":    {files{"A.json": "\x00"}, files{"A.json": theirText}, "cannot be merged"},
+		"laterKey":  {files{recordName: "only Ping\n"}, files{"A.json": theirText}, "newer kgen"},
+		"module":    {files{"go.mod": "module m\n"}, files{"A.json": theirText}, "name a subdirectory"},
+		"workTree":  {files{".git": "gitdir: ../main\n"}, files{"A.json": theirText}, "name a subdirectory"},
 		"oddName":   {nil, files{"\u202e.json": theirText}, "invalid file name"},
 		"largeFile": {nil, files{"B.json": large + large}, "B.json"},
 		"largeSet":  {nil, files{"B.json": large, "C.json": large, "D.json": large}, "in total"},
@@ -192,28 +221,58 @@ func TestEditDuringDownload(t *testing.T) {
 }
 
 func TestResumeAfterEachStep(t *testing.T) {
-	repository := publish(t,
-		files{"A.json": baseText, "B.json": baseText, "Old.json": baseText},
-		files{"A.json": theirText, "B.json": theirText, "Old.json": "", "New.json": theirText})
-	edits := files{"A.json": ourText}
-	whole, err := readDirectory(edited(t, repository, edits))
+	base, ours, theirs := files{}, files{}, files{}
+	for name, tt := range map[string]struct{ base, ours, theirs string }{
+		"added.json":      {"", "", theirText},
+		"changed.json":    {baseText, baseText, theirText},
+		"removed.json":    {baseText, baseText, ""},
+		"conflicted.json": {"a\n", "b\n", "c\n"},
+		"merged.json":     {message("0", "a"), message("0", "mine"), message("0-1", "a")},
+		"clashing.json":   {message("0", "a"), message("0-1", "mine"), message("0-1", "a")},
+	} {
+		base[name], ours[name], theirs[name] = tt.base, tt.ours, tt.theirs
+	}
+	repository := publish(t, base, theirs)
+	whole, err := readDirectory(edited(t, repository, ours))
 	check(t, err)
-	upstream, err := download(t.Context(), at(repository, "v2"))
+	upstream, err := download(t.Context(), at(repository, "v2"), "sha1")
 	check(t, err)
 	p, err := newPlan(t.Context(), whole, upstream)
 	check(t, err)
 	check(t, p.apply(t.Context()))
 
 	for done := 1; done < len(p.steps()); done++ {
-		dir := edited(t, repository, edits)
+		dir := t.TempDir()
+		write(t, dir, whole.texts)
 		for _, s := range p.steps()[:done] {
 			write(t, dir, files{s.name: s.text})
 		}
 
-		wantError(t, pull(dir, at(repository, "v1")), "interrupted")
-		check(t, pull(dir, at(repository, "v2")))
+		_, verifyErr := Verify(dir, at(repository, "v1"))
+		otherErr := pull(dir, at(repository, "v1"))
+		got, err := Run(t.Context(), dir, at(repository, "v2"), func(Origin) {})
 
+		wantError(t, verifyErr, "interrupted")
+		wantError(t, otherErr, "interrupted")
+		check(t, err)
 		wantFiles(t, dir, read(t, whole.path))
+		if diff := cmp.Diff(&p.result, got, cmpopts.IgnoreFields(Result{}, "Added", "Changed", "Removed")); diff != "" {
+			t.Errorf("after %d steps: %s", done, diff)
+		}
+	}
+}
+
+func TestReplacedCopyKeepsItsPermissions(t *testing.T) {
+	dir := edited(t, publish(t, files{"A.json": baseText}, files{"A.json": theirText}), nil)
+	path := filepath.Join(dir, "A.json")
+	check(t, os.Chmod(path, 0o666))
+
+	check(t, pull(dir, Origin{Revision: "v2"}))
+
+	info, err := os.Stat(path)
+	check(t, err)
+	if info.Mode() != 0o666 {
+		t.Errorf("mode %o, want 666", info.Mode())
 	}
 }
 

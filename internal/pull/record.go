@@ -12,13 +12,22 @@ package pull
 //
 // Users commit it, so every later kgen must read it. It depends only on the origin, so two
 // branches that pull the same revision merge cleanly, whatever they have edited.
+//
+// While a pull replaces files, the record also has the new commit, and for each merge the
+// checksum of the result and the versions that both sides have added:
+//
+//	pending 0d4e2a91c3f7...
+//	merged 9b1f03c2d47ae685 none PingRequest.json
 
 import (
 	"errors"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/kgen-go/kgen/internal/model"
 )
 
 const recordName = "SOURCE"
@@ -26,58 +35,104 @@ const recordName = "SOURCE"
 // A record says what the last pull has copied. It is zero before the first one.
 type record struct {
 	Origin
-	sums    map[string]string // the checksum of each copy's base, by name
-	pending string            // the commit of a pull that has begun to replace files
+	sums map[string]string // the checksum of each copy's base, by name
+
+	pending string             // the commit of a pull that has begun to replace files
+	merges  map[string]outcome // of that pull, by name
 }
 
 func (r record) exists() bool { return r.Commit != "" }
 
-// parseRecord ignores unknown keys, which a later kgen may add.
+// errUnknownKey is for a key that a later kgen may have added. Ignoring it would erase it.
+var errUnknownKey = errors.New("unknown key")
+
+var checksumText = regexp.MustCompile(`^[0-9a-f]{16}$`)
+
 func parseRecord(text string) (record, error) {
 	if hasMarkers(text) {
 		return record{}, errors.New("it has a merge conflict")
 	}
 
-	r := record{sums: map[string]string{}}
-	fields := map[string]*string{
-		"from":     &r.From,
-		"path":     &r.Path,
-		"revision": &r.Revision,
-		"commit":   &r.Commit,
-		"pending":  &r.pending,
-	}
-	for line := range strings.SplitSeq(plain(text), "\n") {
-		key, value, _ := strings.Cut(line, " ")
-		if field := fields[key]; field != nil {
-			if *field != "" {
-				return record{}, fmt.Errorf("it has %q twice", key)
-			}
-			*field = value
+	r := record{sums: map[string]string{}, merges: map[string]outcome{}}
+	for line := range strings.SplitSeq(canonical(text), "\n") {
+		if line == "" || line[0] == '#' {
+			continue
 		}
-		if key == "file" {
-			sum, name, _ := strings.Cut(value, " ")
-			if !isCopyName(name) || r.sums[name] != "" {
-				return record{}, fmt.Errorf("invalid or repeated file name %q", name)
-			}
-			r.sums[name] = sum
+		if err := r.addLine(line); err != nil {
+			return record{}, err
 		}
 	}
 
-	if !commitHash.MatchString(r.Commit) {
+	switch {
+	case !commitHash.MatchString(r.Commit):
 		return record{}, errors.New("it has no valid commit")
-	}
-	if r.pending != "" && !commitHash.MatchString(r.pending) {
+	case (r.pending != "" || len(r.merges) > 0) && !commitHash.MatchString(r.pending):
 		return record{}, errors.New("its pending commit is invalid")
 	}
 	return r, r.check()
+}
+
+func (r *record) addLine(line string) error {
+	key, value, _ := strings.Cut(line, " ")
+	set := func(field *string) error {
+		if *field != "" {
+			return fmt.Errorf("it has %q twice", key)
+		}
+		*field = value
+		return nil
+	}
+
+	switch key {
+	case "from":
+		return set(&r.From)
+	case "path":
+		return set(&r.Path)
+	case "revision":
+		return set(&r.Revision)
+	case "commit":
+		return set(&r.Commit)
+	case "pending":
+		return set(&r.pending)
+	case "file":
+		return r.addFile(value)
+	case "merged":
+		return r.addMerge(value)
+	}
+	return fmt.Errorf("%w %.40q", errUnknownKey, key)
+}
+
+func (r *record) addFile(value string) error {
+	sum, name, _ := strings.Cut(value, " ")
+	if !checksumText.MatchString(sum) || !isCopyName(name) || r.sums[name] != "" {
+		return fmt.Errorf("invalid or repeated file %q", value)
+	}
+
+	r.sums[name] = sum
+	return nil
+}
+
+func (r *record) addMerge(value string) error {
+	sum, rest, _ := strings.Cut(value, " ")
+	versions, name, _ := strings.Cut(rest, " ")
+	clash, err := model.ParseVersions(versions)
+	if err != nil || !checksumText.MatchString(sum) || !isCopyName(name) {
+		return fmt.Errorf("invalid merge %q", value)
+	}
+
+	r.merges[name] = outcome{sum: sum, clash: clash}
+	return nil
 }
 
 func (r record) format() string {
 	var b strings.Builder
 	b.WriteString("# Written by kgen pull. Commit this file.\n")
 	fmt.Fprintf(&b, "from %s\npath %s\nrevision %s\ncommit %s\n", r.From, r.Path, r.Revision, r.Commit)
+
 	if r.pending != "" {
 		fmt.Fprintf(&b, "pending %s\n", r.pending)
+	}
+	for _, name := range slices.Sorted(maps.Keys(r.merges)) {
+		fmt.Fprintf(&b, "merged %s %s %s\n", r.merges[name].sum, r.merges[name].clash, name)
 	}
 
 	b.WriteString("\n")

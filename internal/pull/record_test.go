@@ -7,18 +7,18 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// storedRecord is in users' repositories, so it must stay readable. The checksum starts the SHA-256 of "abc".
+// storedRecord is in users' repositories, so it must stay readable. The checksum starts the SHA-256 of "abc\n".
 const storedRecord = `# Written by kgen pull. Commit this file.
 from https://example.com/p.git
 path schemas
 revision v1.2.0
 commit 0123456789012345678901234567890123456789
 
-file ba7816bf8f01cfea A b.json
+file edeaaff3f1774ad2 A b.json
 `
 
 func TestStoredRecord(t *testing.T) {
-	r, err := parseRecord(windows("# A license.\n" + storedRecord + "later key\n"))
+	r, err := parseRecord(windows("# A license.\n" + storedRecord))
 
 	check(t, err)
 	if diff := cmp.Diff(storedRecord, r.format()); diff != "" {
@@ -26,6 +26,28 @@ func TestStoredRecord(t *testing.T) {
 	}
 	if diff := cmp.Diff(map[string]string{"A b.json": checksum("abc")}, r.sums); diff != "" {
 		t.Error(diff)
+	}
+}
+
+func TestWhatCountsAsAnEdit(t *testing.T) {
+	for name, tt := range map[string]struct {
+		text   string
+		isEdit bool
+	}{
+		"trailingBlanks":  {"a \t\nb \n", false},
+		"noFinalNewline":  {"a\nb", false},
+		"emptyLastLines":  {"a\nb\n \n\n", false},
+		"windows":         {windows("a \nb\n"), false},
+		"carriageReturns": {"a\rb\r", false},
+		"utf16":           {"\xff\xfea\x00\r\x00\n\x00b\x00", false},
+		"indentation":     {"a\n b\n", true},
+		"emptyLine":       {"a\n\nb\n", true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if got := checksum(tt.text) != checksum("a\nb\n"); got != tt.isEdit {
+				t.Errorf("%q is an edit: %t, want %t", tt.text, got, tt.isEdit)
+			}
+		})
 	}
 }
 
@@ -50,6 +72,8 @@ func TestEditedRecord(t *testing.T) {
 		"parent":         {"A b.json", "../A.json", false},
 		"otherFile":      {"A b.json", "go.mod", false},
 		"conflict":       {"path", "<<<<<<< HEAD\npath", false},
+		"noChecksum":     {"file e", "file ", false},
+		"strayMerge":     {"file", "merged 0123456789abcdef none A.json\nfile", false},
 		"bothSides":      {"path", "revision v2\npath", false},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -64,6 +88,7 @@ func TestEditedRecord(t *testing.T) {
 
 func FuzzParseRecord(f *testing.F) {
 	f.Add(storedRecord)
+	f.Add(storedRecord + "pending " + strings.Repeat("a", 64) + "\nmerged 0123456789abcdef 3-4 A b.json\n")
 	f.Fuzz(func(t *testing.T, text string) {
 		r, err := parseRecord(text)
 		if err != nil {

@@ -1,21 +1,41 @@
 package pull
 
-// Checkouts and editors add CRLF and byte order marks. This file keeps those from counting as edits.
+// Checkouts, editors and commit hooks change encodings, line ends and trailing white space.
+// This file keeps those changes from counting as edits.
 
 import (
 	"crypto/sha256"
 	"fmt"
 	"strings"
+
+	"github.com/kgen-go/kgen/internal/text/charset"
 )
 
 const byteOrderMark = "\uFEFF"
 
-// plain returns text with LF and without a byte order mark.
+var lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n")
+
+// plain returns text in UTF-8, with LF and without a byte order mark.
 func plain(text string) string {
-	return strings.ReplaceAll(strings.TrimPrefix(text, byteOrderMark), "\r\n", "\n")
+	if converted, err := charset.UTF8([]byte(text)); err == nil {
+		text = string(converted)
+	}
+	return lineEnds.Replace(text)
 }
 
-// styledLike returns text with the line ends and the byte order mark of old.
+// canonical returns the plain text without spaces and tabs at the end of a line, and with
+// exactly one newline at its end.
+func canonical(text string) string {
+	var b strings.Builder
+	b.Grow(len(text) + 1)
+	for line := range strings.SplitSeq(strings.TrimRight(plain(text), " \t\n"), "\n") {
+		b.WriteString(strings.TrimRight(line, " \t"))
+		b.WriteByte('\n')
+	}
+	return b.String()
+}
+
+// styledLike returns the plain text, with CRLF and UTF-8's byte order mark if old has them.
 func styledLike(old, text string) string {
 	text = plain(text)
 	if strings.Contains(old, "\r\n") {
@@ -27,5 +47,7 @@ func styledLike(old, text string) string {
 	return text
 }
 
-// checksum is part of the record's format, and so cannot change.
-func checksum(text string) string { return fmt.Sprintf("%.8x", sha256.Sum256([]byte(plain(text)))) }
+// checksum is part of the record's format, so neither it nor canonical can change.
+func checksum(text string) string {
+	return fmt.Sprintf("%.8x", sha256.Sum256([]byte(canonical(text))))
+}

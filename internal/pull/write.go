@@ -32,7 +32,6 @@ func (p *plan) steps() []step {
 	for _, name := range slices.Concat(p.result.Added, p.result.Changed) {
 		steps = append(steps, step{name: name, text: p.upstream.texts[name]})
 	}
-	// Conflicts come last, because the user must resolve them before the next pull.
 	for _, name := range slices.Concat(p.result.Merged, p.result.Conflicted) {
 		steps = append(steps, step{name: name, text: p.merged[name]})
 	}
@@ -42,7 +41,7 @@ func (p *plan) steps() []step {
 		return steps
 	}
 	if old.exists() {
-		old.pending = next.Commit
+		old.pending, old.merges = next.Commit, p.outcomes
 		steps = slices.Insert(steps, 0, step{name: recordName, text: old.format()})
 	}
 	return append(steps, step{name: recordName, text: next.format()})
@@ -99,7 +98,13 @@ func (d *directory) stage(s step, staged string) error {
 	if !exists {
 		return os.WriteFile(staged, []byte(s.text), 0o666)
 	}
-	return os.WriteFile(staged, []byte(styledLike(old, s.text)), d.modes[s.name].Perm())
+
+	mode := d.modes[s.name].Perm()
+	if err := os.WriteFile(staged, []byte(styledLike(old, s.text)), mode); err != nil {
+		return err
+	}
+	os.Chmod(staged, mode) // overrides the umask, if the file system has permissions
+	return nil
 }
 
 func (d *directory) perform(s step, staged string) error {

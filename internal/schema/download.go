@@ -14,26 +14,25 @@ import (
 const DefaultDownloadDir = clientSchemaDir
 
 // notices are the files at the top of a repository that accompany copies of its schemas.
-var notices = []string{"LICENSE", "NOTICE"}
+var notices = []string{"LICENSE", "LICENSE.md", "LICENSE.txt", "NOTICE", "NOTICE.md", "NOTICE.txt"}
 
 // IsDownloaded reports whether [Download] returns files with the given base name.
 func IsDownloaded(name string) bool {
 	return isSchema(name) && !isHidden(name) || slices.Contains(notices, name)
 }
 
-// Download fetches the schemas directly in dir. It returns the commit of the revision, and the unparsed
+// Download fetches the schemas directly in dir, of a commit that the mirror has. It returns the unparsed
 // schemas and license notices by base name. It follows links, as long as they stay in the revision.
-func Download(ctx context.Context, mirror git.Mirror, revision, dir string) (string, map[string]string, error) {
-	commit, err := mirror.Fetch(ctx, revision, append(slices.Clip(notices), dir+"/")...)
-	if err != nil {
-		return "", nil, err
+func Download(ctx context.Context, mirror git.Mirror, commit, dir string) (map[string]string, error) {
+	if err := mirror.FetchFiles(ctx, commit, append(slices.Clip(notices), dir+"/")...); err != nil {
+		return nil, err
 	}
 
 	var trees gitTrees
 	defer trees.close()
 	root := &node{mode: fs.ModeDir}
 	if _, err := trees.mount(root, mirror.Repository, commit); err != nil {
-		return "", nil, err
+		return nil, err
 	}
 
 	var names []string
@@ -44,7 +43,7 @@ func Download(ctx context.Context, mirror git.Mirror, revision, dir string) (str
 		}
 	}
 	if len(names) == 0 {
-		return "", nil, fmt.Errorf("no *.json files in %s; name their directory with -path", dir)
+		return nil, fmt.Errorf("no *.json files in %s; name their directory with -path", dir)
 	}
 	for _, name := range notices {
 		if isRegularEntry(root, name) {
@@ -57,12 +56,12 @@ func Download(ctx context.Context, mirror git.Mirror, revision, dir string) (str
 	for _, name := range names {
 		text, err := readFile(root, name)
 		if err != nil {
-			return "", nil, fmt.Errorf("%s: %w", name, err)
+			return nil, fmt.Errorf("%s: %w", name, err)
 		}
 		if total += len(text); total > maxUnpacked {
-			return "", nil, fmt.Errorf("the files in %s have more than %d bytes in total", dir, maxUnpacked)
+			return nil, fmt.Errorf("the files in %s have more than %d bytes in total", dir, maxUnpacked)
 		}
 		files[path.Base(name)] = string(text)
 	}
-	return commit, files, nil
+	return files, nil
 }

@@ -10,9 +10,11 @@ import (
 	"os/signal"
 	"path"
 	"path/filepath"
+	"strings"
 	"syscall"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/gotool/sandbox"
 	"github.com/kgen-go/kgen/internal/pull"
 	"github.com/kgen-go/kgen/internal/text/printable"
 )
@@ -28,17 +30,25 @@ LICENSE and NOTICE. Commit the directory, and pass it to -schemas.
 	kgen pull -from git@example.com:team/protocol.git -path schemas private main
 
 The revision is a tag, a branch, a full commit hash or another ref, such as
-pull/123/head. "latest" is the highest tag of the form 1.2.3 or v1.2.3, but never
-moves the directory backward. The file SOURCE in the directory records the commit and
-the flags, which you need not repeat. Pull runs git, with your settings and credentials.
+pull/123/head. "latest" is the highest tag of the form 1.2.3 or v1.2.3. It does not go
+backward within a repository: it stays at a later rc, alpha or beta, and refuses to
+leave a branch, a commit or another kind of tag.
+
+The file SOURCE in the directory records the commit and the flags, which you need not
+repeat. Pull runs git 2.29 or later with your global settings and credentials, but not
+with those of the current repository. The directory must not have go.mod or .git.
 
 You may edit the copies and add files. Pull merges upstream's changes with yours,
-restores missing copies, and deletes the unedited ones that the revision lacks. See
-docs/upstream.md.
+restores missing copies, and deletes the unedited ones that the revision lacks. Line
+ends and trailing white space do not count as edits. See docs/upstream.md.
 
-The exit code is 1 if a file has a conflict, or if upstream has removed a file that you
-have edited. All other files are then up to date. If pull cannot merge, it writes
-nothing and exits with 2.
+The exit code is 1 if a file has a conflict, if you and upstream have added the same
+version to a message, or if upstream has removed a file that you have edited. All other
+files are then up to date. If pull cannot merge, it writes nothing and exits with 2.
+
+Keep pull out of go:generate directives. In a script that -check, -diff or -update runs,
+it neither connects nor writes. It then succeeds only for the recorded source, with the
+recorded revision or "latest".
 `,
 	Options: func() base.Options { return &pullOptions{} },
 }
@@ -69,8 +79,13 @@ func (opts *pullOptions) Complete(args []string) error {
 }
 
 func (opts *pullOptions) Run(std base.Stdio) error {
+	if sandbox.Current() != "" {
+		return opts.verify(std.Err)
+	}
+
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
+	context.AfterFunc(ctx, stop) // a second signal ends kgen at once
 
 	result, err := pull.Run(ctx, opts.dir, opts.origin, func(o pull.Origin) {
 		say(std.Err, "fetching %s from %s", o.Revision, o.From)
@@ -82,11 +97,13 @@ func (opts *pullOptions) Run(std base.Stdio) error {
 		return err
 	}
 
-	opts.summarize(std.Err, result)
+	opts.sayRevision(std.Err, result)
+	sayDifferent(std.Err, result.Different)
+	opts.sayOutcomes(std.Err, result)
 
 	const update = "kgen -update -report text ./..."
 	switch {
-	case len(result.Conflicted) > 0 || len(result.Orphaned) > 0:
+	case result.NeedsAttention():
 		say(std.Err, "after that, run: %s", update)
 		return base.ErrFound
 	case result.Old.Commit == "":
@@ -97,16 +114,55 @@ func (opts *pullOptions) Run(std base.Stdio) error {
 	return nil
 }
 
-func (opts *pullOptions) summarize(w io.Writer, r *pull.Result) {
+// verify takes the place of a pull during a check, which would discard the new schemas.
+func (opts *pullOptions) verify(w io.Writer) error {
+	result, err := pull.Verify(opts.dir, opts.origin)
+	if err != nil {
+		return fmt.Errorf("%w\npull neither connects nor writes under -check, -diff and -update, which set %s; "+
+			"run this kgen pull yourself first, and commit the result", err, sandbox.Variable)
+	}
+
+	say(w, "%s: staying at %s, because %s is set", opts.dir, result.New, sandbox.Variable)
+	sayDifferent(w, result.Different)
+	return nil
+}
+
+// sayRevision prints what the revision has selected, and the numbers of files.
+func (opts *pullOptions) sayRevision(w io.Writer, r *pull.Result) {
 	if r.Skipped != "" {
 		say(w, "staying at %s, which is ahead of the latest release; to go back, pull %s", r.New.Revision, r.Skipped)
 	}
+	if r.IsBranch {
+		say(w, "%s is a branch, so it may have unreleased changes; for a release, name its tag", r.New.Revision)
+	}
+	if r.TagHasMoved {
+		say(w, "the tag %s has moved since the last pull; to go back, pull %s", r.New.Revision, r.Old.Commit)
+	}
+
 	revisions := r.New.String()
 	if r.Old.Commit != "" && r.Old != r.New {
 		revisions = r.Old.String() + " -> " + revisions
 	}
 	say(w, "%s: %s: %d added, %d changed, %d removed", opts.dir, revisions, len(r.Added), len(r.Changed), len(r.Removed))
+}
 
+// sayDifferent names the first few copies that differ from upstream's. A stale copy looks
+// like an edited one, so only the user can notice it.
+func sayDifferent(w io.Writer, names []string) {
+	if len(names) == 0 {
+		return
+	}
+
+	const limit = 5
+	list := strings.Join(names[:min(limit, len(names))], ", ")
+	if len(names) > limit {
+		list += fmt.Sprintf(" and %d more", len(names)-limit)
+	}
+	say(w, "copies that differ from upstream's: %s", list)
+}
+
+// sayOutcomes prints what has happened to the files that both sides have changed.
+func (opts *pullOptions) sayOutcomes(w io.Writer, r *pull.Result) {
 	list := func(names []string, outcome string) {
 		for _, name := range names {
 			say(w, "%s: %s", filepath.Join(opts.dir, name), outcome)
@@ -115,6 +171,15 @@ func (opts *pullOptions) summarize(w io.Writer, r *pull.Result) {
 	list(r.Merged, "merged with your edits")
 	list(r.Conflicted, "conflict; resolve the lines between <<<<<<< and >>>>>>>")
 	list(r.Orphaned, "removed or renamed upstream, but kept for your edits; move them and delete it, or keep it as your own")
+
+	for _, clash := range r.Clashes {
+		noun := "version"
+		if clash.Versions.Low < clash.Versions.High {
+			noun = "versions"
+		}
+		say(w, "%s: both you and upstream added %s %s; to keep upstream's layout, move your changes to tagged fields or a later version",
+			filepath.Join(opts.dir, clash.Name), noun, clash.Versions)
+	}
 }
 
 // say prints a line that may contain untrusted text.
