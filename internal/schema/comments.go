@@ -57,6 +57,7 @@ func (p *parser) lineComment() {
 	c.Lines = []string{trimBlanks(string(p.text[start:end]))}
 	p.offset = end
 	p.comments = append(p.comments, c)
+	p.lineCommentPos, p.lineCommentEnd = c.Pos, end
 }
 
 // blockComment parses a block comment, including its end marker.
