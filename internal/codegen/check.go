@@ -51,22 +51,28 @@ func (cfg Config) fileNameWarnings() []schema.Diagnostic {
 	}}
 }
 
-// splitRequestWarnings warns about the omitted schemas that do not parse. They matter only to
+// splitRequestWarnings warns about the omitted schemas that have errors. They matter only to
 // SplitRequest, which knows the headers of omitted requests too. The schemas, an override and
 // the user's code can each suppress that function, so only the finished files tell if it exists.
 func splitRequestWarnings(unpruned *model.Set, own []output.File) []schema.Diagnostic {
-	if len(unpruned.Unparsed) == 0 || !declaresFunc(own, "SplitRequest") {
-		return nil
-	}
-
 	var warnings []schema.Diagnostic
-	for _, file := range unpruned.Unparsed {
+	warn := func(file, problem string) {
 		warnings = append(warnings, schema.Diagnostic{
-			Path:    file.Path,
+			Path:    file,
 			Rule:    model.SelectionRule,
-			Message: "this omitted schema does not parse, so SplitRequest may lack its API; run kgen lint",
+			Message: "this omitted schema " + problem + ", so SplitRequest may lack its API; run kgen lint on the schemas",
 			Warning: true,
 		})
+	}
+	for _, file := range unpruned.Unparsed {
+		warn(file.Path, "does not parse")
+	}
+	for _, file := range unpruned.InvalidRequests {
+		warn(file, "has errors")
+	}
+
+	if len(warnings) == 0 || !declaresFunc(own, "SplitRequest") {
+		return nil
 	}
 	return warnings
 }

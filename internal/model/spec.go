@@ -2,6 +2,7 @@ package model
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/kgen-go/kgen/internal/schema"
 )
@@ -114,6 +115,12 @@ func (m *messageSpec) reserved() bool { return m.valid.ok() && m.valid.Empty() }
 // is reports whether the message is of one of the given types.
 func (m *messageSpec) is(types ...MessageType) bool {
 	return slices.Contains(types, m.likelyType())
+}
+
+// mayBeRequest reports whether m is a request, or may be meant as one although its type is wrong or missing.
+func (m *messageSpec) mayBeRequest() bool {
+	hasKnownType := m.likelyType() != ""
+	return m.is(Request) || !hasKnownType || strings.HasSuffix(m.name.value, "Request")
 }
 
 // likelyType returns the type of the message. If the type has a typo, it
