@@ -179,6 +179,13 @@ func TestDecodeCapture(t *testing.T) {
 		t.Errorf("exits with %d: %s", code, stderr)
 	}
 
+	for _, flag := range []string{"-v", "-summary"} {
+		_, stderr, code = runHere("decode", flag, "-pcap", path)
+		if code != 1 || strings.Count(stderr, "-schemas") != 1 {
+			t.Errorf("%s exits with %d and prints %q, want 1 and the advice to pass -schemas", flag, code, stderr)
+		}
+	}
+
 	_, stderr, code = runHere("decode", "-pcap", "-v", path)
 	if code != 2 || !strings.Contains(stderr, "-pcap needs a value, but -v follows it") {
 		t.Errorf("-pcap -v exits with %d: %s", code, stderr)

@@ -135,7 +135,7 @@ func (c *Catalog) CheckVersion(m *model.Message, version int16) error {
 	case version < m.Valid.Low && history.Has(m.APIName(), version) && !c.hasHistory():
 		return fmt.Errorf("%s has no version %d, only %s; -history adds it", m.Name, version, m.Valid)
 	case !m.Valid.Contains(version):
-		return fmt.Errorf("%s has no version %d, only %s", m.Name, version, m.Valid)
+		return notInSchemas("%s has no version %d, only %s", m.Name, version, m.Valid)
 	}
 	return nil
 }

@@ -23,8 +23,33 @@ func printCapture(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio, 
 		palette: palette(opts.color, std.Out),
 	}
 
-	err := capture.Read(r, catalog, p)
+	err := readCapture(r, catalog, p, buffered.Err)
 	return cmp.Or(err, flush(), errIfFound(p.found))
+}
+
+// readCapture is like [capture.Read], but ends with advice if the catalog lacks one of the requests.
+func readCapture(r io.Reader, catalog *layout.Catalog, h capture.Handler, stderr io.Writer) error {
+	watcher := &unknownWatcher{Handler: h}
+	err := capture.Read(r, catalog, watcher)
+
+	if watcher.sawUnknown {
+		fmt.Fprintln(stderr, "kgen: to decode the unknown requests, pass the schemas of their Kafka release or fork with -schemas")
+	}
+	return err
+}
+
+// An unknownWatcher forwards calls, and remembers whether one had an unknown API key or version.
+type unknownWatcher struct {
+	capture.Handler
+	sawUnknown bool
+}
+
+// Call implements capture.Handler.
+func (w *unknownWatcher) Call(c *capture.Call) error {
+	if c.Message == nil && !c.Token {
+		w.sawUnknown = true
+	}
+	return w.Handler.Call(c)
 }
 
 // A capturePrinter prints a line for each call and, with -v, the trees of the request

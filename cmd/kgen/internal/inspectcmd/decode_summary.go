@@ -6,7 +6,6 @@ import (
 	"path/filepath"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
-	"github.com/kgen-go/kgen/internal/inspect/capture"
 	"github.com/kgen-go/kgen/internal/inspect/datadir"
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/inspect/site"
@@ -24,7 +23,7 @@ func summarize(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio, in 
 	s := summary.New(catalog, func(text string) { fmt.Fprintln(std.Err, text) })
 	s.WholeOnly = opts.format == base.FormatJSON
 	if in.kind == datadir.Capture {
-		err = capture.Read(in, catalog, s)
+		err = readCapture(in, catalog, s, std.Err)
 	} else {
 		err = layout.ReadSegment(in, &layout.SegmentReader{
 			Batch: func(at int64, batch []byte) error {
