@@ -1,19 +1,19 @@
 #!/usr/bin/env bash
-# Compares builds with kgen and with kmsg: the CPU time to compile the codec's package alone
-# (the median of three), and the size of a program that encodes and decodes its messages.
-# Prints the first table of "Compile time and program size" in docs/performance.md.
+# Prints the table of "Compile time and program size" in docs/performance.md. Each row has the CPU
+# time to compile one package, as the median of BUILDS builds (default 5), and the size of a program that uses it.
 set -euo pipefail
-export LC_ALL=C
+export LC_ALL=C GOGC=100
+builds=${BUILDS:-5}
 root=$(cd "$(dirname "$0")/../.." && pwd)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
 
 kmsg=github.com/twmb/franz-go/pkg/kmsg
-ten=$(grep -o 'ApiVersions,Metadata,[^`]*,OffsetFetch' "$root/docs/generating.md")
+ten=$(grep -o 'ApiVersions,Metadata,[^`]*,OffsetFetch' "$root/docs/performance.md")
 
 go build -C "$root" -o "$work/kgen" ./cmd/kgen
-cp "$root/interop/go.sum" .
+cat "$root/go.sum" "$root/interop/go.sum" >go.sum
 cat >go.mod <<EOF
 module example.com/builds
 
@@ -64,39 +64,102 @@ kmsg_program() {
 	EOF
 }
 
+# selections N prints a package that selects fields into N struct types. Their tags differ,
+# because types with the same underlying type would share their code.
+selections() {
+	cat <<-EOF
+		package app
+		import "github.com/kgen-go/kgen/gen/kafka"
+		import "github.com/kgen-go/kgen/kframe"
+	EOF
+	for i in $(seq "$1"); do
+		cat <<-EOF
+			func init() {
+				type broker struct { Host string; Port int32 \`number:"$i"\` }
+				brokers := kframe.Must(kframe.Fields[broker](&kafka.MetadataResponse{}, "Brokers"))
+				brokers.Replace(nil, kframe.Frame{}, func(b *broker) { b.Port++ })
+			}
+		EOF
+	done
+}
+
+client() {
+	cat <<-EOF
+		package app
+		import "context"
+		import "github.com/kgen-go/kgen/gen/kafka"
+		import "github.com/kgen-go/kgen/kapi"
+		func init() {
+			cluster, _ := kapi.Connect(context.Background(), "localhost:9092", "app")
+			kapi.Ask(context.Background(), cluster, kafka.NewMetadataRequest())
+		}
+	EOF
+}
+
+client_and_server() {
+	client
+	echo 'func init() { new(kapi.Server).Start("localhost:0") }'
+}
+
 # compile_time PACKAGE prints seconds. The flag -D has no effect, except that it defeats the build cache.
 compile_time() {
-	for _ in 1 2 3; do
+	for _ in $(seq "$builds"); do
 		{ TIMEFORMAT='%U %S'; time go build -gcflags="-D=$RANDOM$RANDOM" "$1"; } 2>&1 | awk '{print $1 + $2}'
-	done | sort -n | sed -n 2p
+	done | sort -n | sed -n "$(((builds + 1) / 2))p"
 }
 
-# program_size FLAGS... prints megabytes.
+# program_size FLAGS... prints megabytes. It does not run the program.
 program_size() {
-	go build -o program "$@" . && wc -c <program | awk '{print $1 / 1e6}'
+	go build -mod=mod -o program "$@" . && wc -c <program | awk '{print $1 / 1e6}'
 }
 
-# row NAME SECONDS measures main.go.
+# row NAME PACKAGE [FLAGS LINES] measures main.go and then the package, so that its time includes no dependency.
 row() {
 	local plain stripped
 	plain=$(program_size)
 	stripped=$(program_size -ldflags='-s -w')
-	printf '| %s | %.1f s | %.1f MB | %.1f MB |\n' "$1" "$2" "$plain" "$stripped"
+
+	# Both rows of kmsg have the same package, and so share one time.
+	if [ "$2" != "$kmsg" ] || [ "$timed" != "$kmsg" ]; then
+		timed=$2
+		seconds=$(compile_time "$2")
+	fi
+	printf '| %s | %s | %s | %.1f s | %.1f MB | %.1f MB |\n' "$1" "${3:-}" "${4:-}" "$seconds" "$plain" "$stripped"
 }
 
-echo '| codec | compile | program | stripped |'
-echo '|---|--:|--:|--:|'
+# generated_row NAME FLAGS...
+generated_row() {
+	local flags=${*:2} lines
+	kgen_program "${@:2}" >main.go
+	lines=$(cat wire/*.go | wc -l | awk '{n = int($1 / 100 + 0.5); printf "%d,%d00", n / 10, n % 10}')
+	row "$1" ./wire "${flags:+\`${flags//$ten/...}\`}" "$lines"
+}
 
-kgen_program >main.go
-go build ./wire "$kmsg" # so that no time includes a dependency
-kmsg_time=$(compile_time "$kmsg")
-row "kgen, all APIs" "$(compile_time ./wire)"
+# app_row NAME COMMAND... measures the package that the command prints.
+app_row() {
+	mkdir -p app
+	"${@:2}" >app/app.go
+	echo 'package main; import _ "example.com/builds/app"; func main() {}' >main.go
+	row "$1" ./app
+}
+
+echo '| package | flags | lines | compile | program | stripped |'
+echo '|---|---|--:|--:|--:|--:|'
+
+generated_row "whole protocol"
+generated_row "since Kafka 2.8" -since 2.8
+generated_row "ten APIs" -only "$ten"
+generated_row "ten APIs, since Kafka 2.8" -only "$ten" -since 2.8
+generated_row "ten APIs, client" -only "$ten" -side client
+generated_row "ten APIs, client, since Kafka 2.8" -only "$ten" -side client -since 2.8
+generated_row "one API" -only Fetch
 
 kmsg_program 'for key := range int16(100) { use(kmsg.RequestForKey(key)); use(kmsg.ResponseForKey(key)) }' >main.go
-row "kmsg, all APIs" "$kmsg_time"
-
-kgen_program -only "$ten" >main.go
-row "kgen, ten APIs" "$(compile_time ./wire)"
-
+row "kmsg, all APIs" "$kmsg"
 kmsg_program "$(tr , '\n' <<<"$ten" | sed 's/.*/use(kmsg.NewPtr&Request()); use(kmsg.NewPtr&Response())/')" >main.go
-row "kmsg, ten APIs" "$kmsg_time"
+row "kmsg, ten APIs" "$kmsg"
+
+app_row "\`kframe.Fields\` with one struct type" selections 1
+app_row "\`kframe.Fields\` with ten struct types" selections 10
+app_row "a \`kapi\` client that sends Metadata" client
+app_row "that client and a \`kapi.Server\`" client_and_server

@@ -40,7 +40,7 @@ func publish(performance, readme string, res results) error {
 	if err := rewrite(performance, join(headlines...)+trafficConditions(res)); err != nil {
 		return err
 	}
-	return rewrite(readme, join(details...)+conditions(res))
+	return rewrite(readme, join(details...)+requestsConditions(res)+"\n"+conditions(res))
 }
 
 // publishTraffic rewrites only the table of recorded traffic, and its conditions.

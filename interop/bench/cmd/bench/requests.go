@@ -1,5 +1,7 @@
 package main
 
+import "fmt"
+
 // requestsTable compares kapi with franz-go. BenchmarkAsk in interop/franzgo measures them.
 func requestsTable(res results) *table {
 	t := newTable(
@@ -23,4 +25,10 @@ func requestsTable(res results) *table {
 	sockets := res.ratio(key{"Ask", "Heartbeat/goroutines=64", "sockets"}, "franz-go")
 	t.row("Heartbeat, with bare sockets in place of kapi", "", ratioFigure(sockets).boldAbove(1), "", "")
 	return t
+}
+
+// requestsConditions returns the paragraph below that table, which can be measured without the others.
+func requestsConditions(res results) string {
+	c := res.conditions
+	return fmt.Sprintf("These figures are from %s, in %d passes with %s on %s.\n", c["cpu"], res.passes, c["go"], c["date"])
 }
