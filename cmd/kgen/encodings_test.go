@@ -95,3 +95,17 @@ func (m *{{.Go}}) SetDefaults() { *m = {{.Go}}{} }{{end}}`,
 		}
 	}
 }
+
+func TestRejectedLicenseNamesTheEncodings(t *testing.T) {
+	dir := t.TempDir()
+	writeTree(t, dir, map[string]string{"header.txt": "Copyright \xa9\n"}) // Windows-1252
+	t.Chdir(dir)
+
+	var out strings.Builder
+	code := run(strings.Fields("-only Heartbeat -out wire -license header.txt"), strings.NewReader(""), &out, &out)
+
+	const want = "header.txt is not a text file in UTF-8 or UTF-16"
+	if code != 2 || !strings.Contains(out.String(), want) {
+		t.Errorf("got exit code %d and %q, want 2 and %q", code, &out, want)
+	}
+}
