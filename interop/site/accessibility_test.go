@@ -54,3 +54,32 @@ func TestSidewaysScrolling(t *testing.T) {
 	}
 	b.checkPages(t)
 }
+
+// On a phone, "Response:" must stay on the line of its links.
+func TestSectionLabels(t *testing.T) {
+	b := open(t)
+	b.run(t, chromedp.EmulateViewport(375, 667))
+
+	b.goTo(t, "DeleteRecords.html")
+
+	if eval[bool](t, b, shown(".sections span")+".some(e => e.getClientRects().length > 1)") {
+		t.Error("the links of a message are split across lines")
+	}
+	b.checkPages(t)
+}
+
+// Paper is white, even if the reader prefers dark colors.
+func TestPrintsInLightColors(t *testing.T) {
+	b := open(t)
+	call(t, b, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
+		Media:    "print",
+		Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: "dark"}},
+	})
+
+	b.goTo(t, "DeleteRecords.html")
+
+	if got := eval[string](t, b, "getComputedStyle(document.body).backgroundColor"); got != "rgb(255, 255, 255)" {
+		t.Errorf("the page has the colors for a background of %s, want white", got)
+	}
+	b.checkPages(t)
+}

@@ -42,3 +42,21 @@ func TestBrowserShortcuts(t *testing.T) {
 	}
 	b.checkPages(t)
 }
+
+// A click with a modifier opens a tab or a window, so the page must not handle it.
+func TestModifiedClicks(t *testing.T) {
+	b := open(t)
+	b.goTo(t, "DeleteRecords.html")
+	b.run(t, chromedp.Evaluate[chromedp.Void](`addEventListener("click", (e) => {
+		window.handled = e.defaultPrevented;
+		e.preventDefault();
+	})`))
+
+	for _, modifier := range []string{"altKey", "ctrlKey", "metaKey", "shiftKey"} {
+		event := `new MouseEvent("click", {bubbles: true, cancelable: true, ` + modifier + `: true})`
+		if eval[bool](t, b, shown(".sections a")+"[0].dispatchEvent("+event+"), window.handled") {
+			t.Errorf("the page cancels a click with %s", modifier)
+		}
+	}
+	b.checkPages(t)
+}

@@ -56,7 +56,8 @@
   // orders, up to offset 42.
   const example = "00000029 0015 0002 00000007 0002 6d65 00 02 07 6f7264657273 02 00000000 000000000000002a 00 00 00007530 00";
 
-  // A file that arrives while the program is loading waits in the file field.
+  // A file that arrives while the program is loading waits in the file field, unless text replaces it.
+  get("pasted").addEventListener("input", forget);
   const dropping = (on) => document.body.classList.toggle("dropping", on);
   addEventListener("dragover", (e) => { e.preventDefault(); dropping(true); });
   addEventListener("dragleave", (e) => { if (!e.relatedTarget) dropping(false); });
@@ -81,14 +82,15 @@
     get("messages").append(...messages.map((name) => new Option(name)));
     get("decode").disabled = false;
     get("question").addEventListener("submit", (e) => { e.preventDefault(); decode(); });
-    get("pasted").addEventListener("input", forget);
     get("pasted").addEventListener("paste", () => setTimeout(decode)); // after the text is inserted
     get("pasted").addEventListener("keydown", (e) => { if (e.key === "Enter" && (e.ctrlKey || e.metaKey)) decode(); });
     get("file").addEventListener("change", (e) => take(e.target.files[0]));
     get("answer").addEventListener("toggle", (e) => toggled(e.target), { capture: true }); // it does not bubble
     addEventListener("hashchange", follow);
-    follow();
-    take(get("file").files[0]); // unless the link has replaced it
+
+    const waiting = get("file").files[0]; // more recent than the link that opened the page
+    if (waiting) take(waiting);
+    else follow();
   };
   // The program is in a script, because pages opened from a disk can load only
   // scripts.
