@@ -1,4 +1,5 @@
-// Package templates_test tests the templates in examples/templates/sarama.
+// Package templates_test tests the templates in examples/templates/sarama, and the manual's
+// templates for JSON and YAML.
 package templates_test
 
 import (
