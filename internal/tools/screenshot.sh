@@ -7,7 +7,7 @@ trap 'rm -rf "$tmp"' EXIT
 
 go run ./cmd/kgen docs -schemas embedded:kafka -out "$tmp/site"
 # Crop the page to the bytes and fields of the request.
-echo 'header, h2, .facts, .example + .example, .message, .status, .tree span { display: none }' >>"$tmp/site/style.css"
+echo 'header, h2, .facts, .note, .example + .example, .message, .status, .tree span { display: none }' >>"$tmp/site/style.css"
 
 set -- --headless --disable-gpu --disable-quic --no-first-run --disable-background-networking \
 	--disable-component-update --disable-sync --user-data-dir="$tmp/profile"
