@@ -2,10 +2,14 @@ package manual
 
 import (
 	"archive/zip"
+	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
+	"strconv"
+	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/internal/testing/gitrepo"
 )
@@ -14,55 +18,89 @@ func schemaWorkflow(t *testing.T) string {
 	return blockWith(t, "upstream.md", "name: Update the schemas")
 }
 
-// provideUpstream redirects git to a stand-in for Kafka's repository, with a release for each of the jars.
-func (r *reader) provideUpstream() {
-	if _, err := exec.LookPath("git"); err != nil {
-		r.t.Skip("needs git")
-	}
+// schemaLogin returns the step that gives that workflow access to a private repository.
+func schemaLogin(t *testing.T) string { return blockWith(t, "upstream.md", "secrets.") }
 
-	repository := r.t.TempDir()
-	gitrepo.Git(r.t, repository, "init", "-q", "-b", "trunk")
-	gitrepo.Git(r.t, repository, "config", "uploadpack.allowFilter", "true")
+// provideUpstream creates a stand-in for Kafka's repository, with a release for each of the jars.
+// It returns the variables to append to env so that git uses the stand-in.
+func provideUpstream(t *testing.T, env []string) []string {
+	t.Helper()
+	skipWithout(t, "git")
+
+	repository := t.TempDir()
+	gitrepo.Git(t, repository, "init", "-q", "-b", "trunk")
+	gitrepo.Git(t, repository, "config", "uploadpack.allowFilter", "true")
 	for _, release := range []string{"4.0.0", "4.4.0"} {
-		r.extractJar("kafka-clients-"+release+".jar", filepath.Join(repository, "clients/src/main/resources"))
-		gitrepo.Commit(r.t, repository)
-		gitrepo.Git(r.t, repository, "tag", release)
+		extractJar(t, "kafka-clients-"+release+".jar", filepath.Join(repository, "clients/src/main/resources"))
+		gitrepo.Commit(t, repository)
+		gitrepo.Git(t, repository, "tag", release)
 	}
-	gitrepo.Git(r.t, repository, "tag", "4.5.0-rc1")
-	gitrepo.Git(r.t, repository, "tag", "show")
+	gitrepo.Git(t, repository, "tag", "4.5.0-rc1")
+	gitrepo.Git(t, repository, "tag", "show")
 
-	r.env = []string{
-		"GIT_ALLOW_PROTOCOL=file",
-		"GIT_CONFIG_COUNT=1",
-		"GIT_CONFIG_KEY_0=url." + gitrepo.FileURL(repository) + ".insteadOf",
-		"GIT_CONFIG_VALUE_0=https://github.com/apache/kafka.git",
+	return gitSetting(env, "url."+gitrepo.FileURL(repository)+".insteadOf", "https://github.com/apache/kafka.git")
+}
+
+// gitSetting returns the variables that add a setting to those that env already gives to git.
+func gitSetting(env []string, key, value string) []string {
+	count := 0
+	for _, variable := range env {
+		if number, found := strings.CutPrefix(variable, "GIT_CONFIG_COUNT="); found {
+			count, _ = strconv.Atoi(number) // an empty value means none
+		}
+	}
+
+	return []string{
+		fmt.Sprintf("GIT_CONFIG_COUNT=%d", count+1),
+		fmt.Sprintf("GIT_CONFIG_KEY_%d=%s", count, key),
+		fmt.Sprintf("GIT_CONFIG_VALUE_%d=%s", count, value),
+	}
+}
+
+func TestGitSettingKeepsEarlierOnes(t *testing.T) {
+	env := []string{"GIT_CONFIG_COUNT=1", "GIT_CONFIG_KEY_0=a.b", "GIT_CONFIG_VALUE_0=c"}
+
+	got := gitSetting(env, "x.y", "z")
+
+	want := []string{"GIT_CONFIG_COUNT=2", "GIT_CONFIG_KEY_1=x.y", "GIT_CONFIG_VALUE_1=z"}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("variables (-want +got):\n%s", diff)
 	}
 }
 
 // extractJar replaces dir with the content of one of the jars.
-func (r *reader) extractJar(name, dir string) {
-	path := filepath.Join(r.t.TempDir(), name)
-	writeJar(r.t, path, jars[name])
+func extractJar(t *testing.T, name, dir string) {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), name)
+	writeJar(t, path, jars[name])
 	jar, err := zip.OpenReader(path)
-	r.check(err)
+	if err != nil {
+		t.Fatal(err)
+	}
 	defer jar.Close()
 
-	r.check(os.RemoveAll(dir))
-	r.check(os.CopyFS(dir, jar))
+	if err := os.RemoveAll(dir); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.CopyFS(dir, jar); err != nil {
+		t.Fatal(err)
+	}
 }
 
 func TestSchemaWorkflow(t *testing.T) {
 	if testing.Short() {
 		t.Skip("runs the go command")
 	}
-	if _, err := exec.LookPath("sh"); err != nil {
-		t.Skip("needs sh")
-	}
+	skipWithout(t, "sh")
+
 	r := newReader(t, newFixtures(t), "upstream.md")
-	blocks := parseBlocks(readPage(t, docs+r.page))
-	r.prepare(testedCode(blocks))
-	r.applyAll(blocks)
-	r.run("git init -q && git add -A && git commit -qm one && git init -q --bare ../host && git remote add origin ../host")
+	const setup = `go tool kgen pull upstream 4.0.0
+		go tool kgen init wire -schemas upstream -only Produce
+		git init -q && git add -A && git commit -qm one
+		git init -q --bare ../host && git remote add origin ../host`
+	r.prepare(setup)
+	r.run(setup)
+
 	_, scripts := parseWorkflow(schemaWorkflow(t))
 	runBot := func(pullRequests string) (created string) {
 		r.run("RUNNER_TEMP=.. FORBIDDEN= PULL_REQUESTS=" + pullRequests + "\n: >../created\n" +
@@ -84,4 +122,9 @@ func TestSchemaWorkflow(t *testing.T) {
 	if created := runBot("0"); created != "" {
 		t.Errorf("without a new release, the workflow created %q", created)
 	}
+
+	// Like pull, this git runs outside the repository. With --get-url, it does not connect.
+	_, login := parseWorkflow(schemaLogin(t))
+	r.run("TOKEN=secret\n" + login[0] + "git -C .. ls-remote --get-url git@example.com:team/protocol.git")
+	contains(t, "the address after the login", r.stdout, "https://ci:secret@example.com/team/protocol.git")
 }
