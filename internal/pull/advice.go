@@ -10,8 +10,8 @@ import (
 	"github.com/kgen-go/kgen/internal/gotool/git"
 )
 
-// shortHash matches an abbreviated commit. Git prints at least seven digits by default.
-var shortHash = regexp.MustCompile(`^[0-9a-f]{7,39}$`)
+// shortHash matches an abbreviated commit. Git accepts four digits or more.
+var shortHash = regexp.MustCompile(`^[0-9a-f]{4,39}$`)
 
 // withAdvice adds what to type instead to the error for a revision that the remote does not list.
 func withAdvice(err error, revision string, remote git.Remote, recordedCommit string) error {

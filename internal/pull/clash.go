@@ -4,6 +4,8 @@ package pull
 // into "0-4", the equal lines merge cleanly, but version 4 then has the fields of both.
 
 import (
+	"errors"
+
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/schema"
 )
@@ -14,20 +16,24 @@ type Clash struct {
 	Versions model.Versions
 }
 
-// addedByBoth returns the versions above those of base that both sides have reached. It returns
-// none if a text has no readable validVersions: that is a license, or generation will reject it.
-func addedByBoth(base, ours, theirs string) model.Versions {
+// addedByBoth returns the versions above those of base that both sides have reached. It fails
+// if it cannot tell because ours is malformed, since no later pull could tell either.
+func addedByBoth(base, ours, theirs string) (model.Versions, error) {
 	baseHigh, baseOK := highestVersion(base)
-	ourHigh, oursOK := highestVersion(ours)
 	theirHigh, theirsOK := highestVersion(theirs)
-	if !baseOK || !oursOK || !theirsOK {
-		return model.None
+	upstreamHasAdded := baseOK && theirsOK && theirHigh > baseHigh
+	if !upstreamHasAdded {
+		return model.None, nil
 	}
 
-	if high := min(ourHigh, theirHigh); high > baseHigh {
-		return model.Versions{Low: baseHigh + 1, High: high}
+	ourHigh, ok := highestVersion(ours)
+	switch {
+	case !ok:
+		return model.None, errors.New("cannot read your validVersions; fix the errors that kgen lint reports")
+	case ourHigh <= baseHigh:
+		return model.None, nil
 	}
-	return model.None
+	return model.Versions{Low: baseHigh + 1, High: min(ourHigh, theirHigh)}, nil
 }
 
 // highestVersion returns the end of a schema's validVersions, which is -1 for "none".

@@ -10,6 +10,17 @@ func message(versions, name string) string {
 	return fmt.Sprintf("{\"validVersions\": %q,\n// \"validVersions\": \"0-99\"\n\"name\": %q}\n", versions, name)
 }
 
+func TestMalformedCopyCannotHideAClash(t *testing.T) {
+	repository := publish(t, files{"A.json": message("0", "a")}, files{"A.json": message("0-1", "a")})
+	dir := edited(t, repository, files{"A.json": message("0-1", "mine") + ","})
+	before := read(t, dir)
+
+	err := pull(dir, Origin{Revision: "v2"})
+
+	wantError(t, err, "kgen lint")
+	wantFiles(t, dir, before)
+}
+
 func TestVersionsAddedByBoth(t *testing.T) {
 	for name, tt := range map[string]struct{ base, ours, theirs, want string }{
 		"same":         {"0-3", "0-4", "0-4", "4"},
@@ -22,8 +33,9 @@ func TestVersionsAddedByBoth(t *testing.T) {
 		"invalid":      {"many", "0-4", "0-4", "none"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got := addedByBoth(message(tt.base, "a"), message(tt.ours, "b"), message(tt.theirs, "c"))
+			got, err := addedByBoth(message(tt.base, "a"), message(tt.ours, "b"), message(tt.theirs, "c"))
 
+			check(t, err)
 			if got.String() != tt.want {
 				t.Errorf("got %s, want %s", got, tt.want)
 			}

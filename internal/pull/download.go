@@ -46,20 +46,22 @@ func download(ctx context.Context, o Origin, format git.ObjectFormat) (*snapshot
 	return &snapshot{record{Origin: o, sums: sums}, texts}, nil
 }
 
-// downloadBases fetches the commit of old. It asks the repository at from first, because the
-// recorded one may have moved there. It asks by name last, because that can download a whole history.
-func downloadBases(ctx context.Context, old Origin, from string) (bases *snapshot, err error) {
-	var byHash, byName []Origin
-	for _, address := range slices.Compact([]string{from, old.From}) {
-		byHash = append(byHash, Origin{From: address, Path: old.Path, Revision: old.Commit})
-		byName = append(byName, Origin{From: address, Path: old.Path, Revision: old.Revision, Commit: old.Commit})
-	}
-
-	for _, o := range slices.Concat(byHash, byName) {
-		bases, err = download(ctx, o, git.FormatOf(old.Commit))
-		if err == nil || ctx.Err() != nil {
-			break
+// downloadBases fetches the commit of old. It asks the repository of next first, because the
+// recorded one may have moved there.
+func downloadBases(ctx context.Context, old, next Origin) (bases *snapshot, err error) {
+	format := git.FormatOf(old.Commit)
+	for _, from := range slices.Compact([]string{next.From, old.From}) {
+		if bases, err = download(ctx, Origin{From: from, Path: old.Path, Revision: old.Commit}, format); err == nil {
+			return bases, nil
 		}
 	}
-	return bases, err
+
+	// Some servers refuse a hash. Asking by name comes last, because it can download a whole history.
+	next.Path, next.Commit = old.Path, old.Commit
+	for _, o := range slices.Compact([]Origin{old, next}) {
+		if bases, err := download(ctx, o, format); err == nil {
+			return bases, nil
+		}
+	}
+	return nil, err
 }

@@ -40,15 +40,17 @@ func TestHashOtherThanTheDefault(t *testing.T) {
 }
 
 func TestMergeWithTheOriginalProtocol(t *testing.T) {
-	for name, revision := range map[string]string{"annotatedTag": "v1", "advancedBranch": "stable"} {
+	for name, revision := range map[string]string{"annotatedTag": "v1", "advancedBranch": "stable", "deletedBranch": "topic"} {
 		t.Run(name, func(t *testing.T) {
 			repository, dir := publish(t, files{"A.json": baseText}, files{"A.json": theirText}), t.TempDir()
 			gitrepo.Git(t, repository, "config", "uploadpack.allowFilter", "false")
 			gitrepo.Git(t, repository, "branch", "stable", "v1")
+			gitrepo.Git(t, repository, "branch", "topic", "v1")
 			configure(t, "protocol.version", "0")
 			check(t, pull(dir, at(repository, revision)))
 			write(t, dir, files{"A.json": ourText})
 			gitrepo.Git(t, repository, "branch", "-f", "stable", "v2")
+			gitrepo.Git(t, repository, "branch", "-D", "topic")
 
 			check(t, pull(dir, Origin{Revision: "v2"}))
 

@@ -28,7 +28,7 @@ func resolveLatest(remote git.Remote, from string, old Origin) (revision, skippe
 	}
 	latest := slices.MaxFunc(releases, compareVersions)
 
-	current := strings.TrimPrefix(old.Revision, "refs/tags/")
+	current := git.TagName(old.Revision)
 	mayBeAhead := fmt.Errorf("the schemas are from %s, which may be ahead of the latest release; "+
 		"to move anyway, write %s in place of latest", current, latest)
 

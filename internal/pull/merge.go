@@ -29,7 +29,7 @@ func (p *plan) merge(ctx context.Context, names []string) error {
 	}
 
 	old := p.result.Old
-	bases, err := downloadBases(ctx, old, p.result.New.From)
+	bases, err := downloadBases(ctx, old, p.result.New)
 	if err != nil {
 		return cannotMerge(fmt.Errorf("cannot fetch the previous revision, %s, from %s: %w", old, old.From, err))
 	}
@@ -52,6 +52,11 @@ func (p *plan) mergeFile(ctx context.Context, name, base string) error {
 		return nil
 	}
 
+	clash, err := addedByBoth(base, ours, theirs)
+	if err != nil {
+		return err
+	}
+
 	text, err := git.MergeFile(ctx,
 		git.Side{Label: "yours", Text: canonical(ours)},
 		git.Side{Label: p.result.Old.Revision, Text: canonical(base)},
@@ -60,7 +65,7 @@ func (p *plan) mergeFile(ctx context.Context, name, base string) error {
 	if err != nil {
 		return err
 	}
-	p.addMerge(name, text, addedByBoth(base, ours, theirs))
+	p.addMerge(name, text, clash)
 	return nil
 }
 

@@ -26,6 +26,9 @@ type Origin struct {
 // String returns the revision and its abbreviated commit.
 func (o Origin) String() string { return fmt.Sprintf("%s (%.10s)", o.Revision, o.Commit) }
 
+// content identifies the files of o, whichever repository and revision lead to them.
+func (o Origin) content() string { return o.Commit + " " + o.Path }
+
 const userAndHost = `(\w[\w.+@-]*@)?(\w[\w.-]*|\[[[:xdigit:]:.]+\])`
 
 var (

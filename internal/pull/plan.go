@@ -21,9 +21,11 @@ type plan struct {
 }
 
 func newPlan(ctx context.Context, dir *directory, upstream *snapshot) (*plan, error) {
-	// For any other commit, the files that were already replaced would pass for edits.
-	if pending := dir.record.pending; pending != "" && pending != upstream.record.Commit {
-		return nil, fmt.Errorf("a pull into %s was interrupted; first repeat that command, or pull its commit, %s", dir.path, pending)
+	// For any other content, the files that were already replaced would pass for edits.
+	if pending := dir.record.pending; pending != "" && pending != upstream.record.content() {
+		commit, path, _ := strings.Cut(pending, " ")
+		return nil, fmt.Errorf("a pull into %s was interrupted; first repeat that command, "+
+			"or pull its commit, %s, with the same -from and -path %s", dir.path, commit, path)
 	}
 
 	p := &plan{

@@ -49,6 +49,7 @@ func Run(ctx context.Context, path string, wanted Origin, announce func(Origin))
 	if err := dir.checkNotProject(); err != nil {
 		return nil, err
 	}
+	dir.removeStaging()
 	if err := checkResolved(dir); err != nil {
 		return nil, err
 	}
@@ -95,7 +96,7 @@ func update(ctx context.Context, dir *directory, wanted Origin) (*Result, error)
 	}
 
 	r := &p.result
-	isSameTag := wanted.From == old.From && wanted.Revision == old.Revision && remote.IsTag(old.Revision)
+	isSameTag := wanted.From == old.From && git.TagName(wanted.Revision) == git.TagName(old.Revision) && remote.IsTag(old.Revision)
 	r.TagHasMoved = isSameTag && r.New.Commit != old.Commit
 	r.IsBranch = remote.IsBranch(wanted.Revision)
 	r.Skipped = skipped

@@ -262,6 +262,25 @@ func TestResumeAfterEachStep(t *testing.T) {
 	}
 }
 
+func TestInterruptedPullNeedsTheSamePath(t *testing.T) {
+	dir := &directory{record: record{pending: "abc other"}}
+	upstream := &snapshot{record: record{Origin: Origin{Commit: "abc", Path: "schemas"}}}
+
+	_, err := newPlan(t.Context(), dir, upstream)
+
+	wantError(t, err, "-path other")
+}
+
+func TestStagedFilesAreRemovedDespiteAConflict(t *testing.T) {
+	dir := edited(t, publish(t, files{"A.json": baseText}), files{"A.json": "<<<<<<< yours\n"})
+	want := read(t, dir)
+	check(t, os.Mkdir(filepath.Join(dir, stagingPrefix+"1"), 0o777))
+
+	wantError(t, pull(dir, Origin{Revision: "v1"}), "first resolve")
+
+	wantFiles(t, dir, want)
+}
+
 func TestReplacedCopyKeepsItsPermissions(t *testing.T) {
 	dir := edited(t, publish(t, files{"A.json": baseText}, files{"A.json": theirText}), nil)
 	path := filepath.Join(dir, "A.json")

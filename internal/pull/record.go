@@ -13,10 +13,10 @@ package pull
 // Users commit it, so every later kgen must read it. It depends only on the origin, so two
 // branches that pull the same revision merge cleanly, whatever they have edited.
 //
-// While a pull replaces files, the record also has the new commit, and for each merge the
+// While a pull replaces files, the record also has the new commit and path, and for each merge the
 // checksum of the result and the versions that both sides have added:
 //
-//	pending 0d4e2a91c3f7...
+//	pending 0d4e2a91c3f7... schemas
 //	merged 9b1f03c2d47ae685 none PingRequest.json
 
 import (
@@ -37,7 +37,7 @@ type record struct {
 	Origin
 	sums map[string]string // the checksum of each copy's base, by name
 
-	pending string             // the commit of a pull that has begun to replace files
+	pending string             // the [Origin.content] of a pull that has begun to replace files
 	merges  map[string]outcome // of that pull, by name
 }
 
@@ -63,10 +63,11 @@ func parseRecord(text string) (record, error) {
 		}
 	}
 
+	pendingCommit, _, _ := strings.Cut(r.pending, " ")
 	switch {
 	case !commitHash.MatchString(r.Commit):
 		return record{}, errors.New("it has no valid commit")
-	case (r.pending != "" || len(r.merges) > 0) && !commitHash.MatchString(r.pending):
+	case (r.pending != "" || len(r.merges) > 0) && !commitHash.MatchString(pendingCommit):
 		return record{}, errors.New("its pending commit is invalid")
 	}
 	return r, r.check()

@@ -88,7 +88,7 @@ func TestEditedRecord(t *testing.T) {
 
 func FuzzParseRecord(f *testing.F) {
 	f.Add(storedRecord)
-	f.Add(storedRecord + "pending " + strings.Repeat("a", 64) + "\nmerged 0123456789abcdef 3-4 A b.json\n")
+	f.Add(storedRecord + "pending " + strings.Repeat("a", 64) + " schemas\nmerged 0123456789abcdef 3-4 A b.json\n")
 	f.Fuzz(func(t *testing.T, text string) {
 		r, err := parseRecord(text)
 		if err != nil {

@@ -41,7 +41,7 @@ func (p *plan) steps() []step {
 		return steps
 	}
 	if old.exists() {
-		old.pending, old.merges = next.Commit, p.outcomes
+		old.pending, old.merges = next.content(), p.outcomes
 		steps = slices.Insert(steps, 0, step{name: recordName, text: old.format()})
 	}
 	return append(steps, step{name: recordName, text: next.format()})
@@ -49,11 +49,6 @@ func (p *plan) steps() []step {
 
 // apply stages all new content before it replaces a file, and ignores ctx from then on.
 func (p *plan) apply(ctx context.Context) error {
-	for name := range p.dir.modes {
-		if strings.HasPrefix(name, stagingPrefix) {
-			os.RemoveAll(p.dir.join(name)) // left by a killed pull, and harmless if it stays
-		}
-	}
 	steps := p.steps()
 	if len(steps) == 0 {
 		return nil
@@ -87,6 +82,15 @@ func (p *plan) apply(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// removeStaging deletes what killed pulls have staged.
+func (d *directory) removeStaging() {
+	for name := range d.modes {
+		if strings.HasPrefix(name, stagingPrefix) {
+			os.RemoveAll(d.join(name)) // harmless if it stays
+		}
+	}
 }
 
 // stage writes the text of s to staged, with the style and permissions of the file that it will replace.

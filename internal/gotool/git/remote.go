@@ -40,12 +40,15 @@ func ListRemote(ctx context.Context, url string) (Remote, error) {
 	return r, nil
 }
 
+// TagName returns the short name of a revision that may be the full ref of a tag.
+func TagName(revision string) string { return strings.TrimPrefix(revision, "refs/tags/") }
+
 // IsTag reports whether a revision selects a tag.
 func (r Remote) IsTag(revision string) bool {
-	return r.Tags[strings.TrimPrefix(revision, "refs/tags/")] != ""
+	return r.Tags[TagName(revision)] != ""
 }
 
-// IsBranch reports whether a revision is the name of a branch, and not of a tag, which git would prefer.
+// IsBranch reports whether a revision selects a branch. Git prefers a tag of the same name.
 func (r Remote) IsBranch(revision string) bool {
-	return r.Branches[revision] != "" && !r.IsTag(revision)
+	return r.Branches[strings.TrimPrefix(revision, "refs/heads/")] != "" && !r.IsTag(revision)
 }
