@@ -53,7 +53,8 @@ func describeItem(resp kwire.Message, path string) string {
 
 	add(groupRole)
 	add(transactionalRole)
-	if add(topicRole) || add(topicIDRole) {
+	hasSeveralTopics := len(labels[topicRole]) > 1
+	if !hasSeveralTopics && (add(topicRole) || add(topicIDRole)) {
 		add(partitionRole)
 	}
 	return strings.Join(parts, ", ")

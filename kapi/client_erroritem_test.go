@@ -53,7 +53,7 @@ func TestErrNamesItem(t *testing.T) {
 			ResourceName: "other",
 		}}
 	}
-	twoTopics := &private.MoveResponse{Pairs: []private.MoveResponsePair{{ErrorCode: itemCode, From: "a", To: "b"}}}
+	twoTopics := &private.MoveResponse{Pairs: []private.MoveResponsePair{{ErrorCode: itemCode, From: "a", To: "b", TopicId: kwire.UUID{1}}}}
 
 	type wrapper struct{ *kafka.DeleteRecordsResponse }
 	var hiding struct {
