@@ -173,6 +173,8 @@ func (w *twins) testConfigs(t *testing.T) {
 		alterTopic(topic, change(kenum.ConfigOperationDelete, policy, "")),
 		alterTopic(topic, change(kenum.ConfigOperationAppend, "leader.replication.throttled.replicas", "0:1")),
 		alterTopic(topic, change(9, retention, "1")),
+		alterTopic(topic, set, set),
+		alterTopic("missing", set, set),
 	} {
 		t.Run(fmt.Sprint(i), func(t *testing.T) {
 			w.compare(t, int16(i%2), req)

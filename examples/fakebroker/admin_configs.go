@@ -30,7 +30,7 @@ func (b *Broker) alterConfigs(
 	for i, asked := range req.Resources {
 		t := b.topic(asked.ResourceName, kwire.UUID{})
 		switch answer := &resp.Responses[i]; {
-		case kenum.ConfigResourceType(asked.ResourceType) != kenum.ConfigResourceTypeTopic:
+		case kenum.ConfigResourceType(asked.ResourceType) != kenum.ConfigResourceTypeTopic, repeatsName(asked.Configs):
 			answer.ErrorCode = kerror.InvalidRequest
 		case t == nil:
 			answer.ErrorCode = kerror.UnknownTopicOrPartition
@@ -43,6 +43,15 @@ func (b *Broker) alterConfigs(
 		}
 	}
 	return nil
+}
+
+// repeatsName reports whether two changes concern the same configuration.
+func repeatsName(changes []configChange) bool {
+	names := map[string]bool{}
+	for _, change := range changes {
+		names[change.Name] = true
+	}
+	return len(names) < len(changes)
 }
 
 // withChanges returns a changed copy of configs, or the code for the first invalid change.
