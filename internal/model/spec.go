@@ -119,8 +119,8 @@ func (m *messageSpec) is(types ...MessageType) bool {
 
 // mayBeRequest reports whether m is a request, or may be meant as one although its type is wrong or missing.
 func (m *messageSpec) mayBeRequest() bool {
-	hasKnownType := m.likelyType() != ""
-	return m.is(Request) || !hasKnownType || strings.HasSuffix(m.name.value, "Request")
+	isUntypedAPI := m.likelyType() == "" && m.apiKey.given
+	return m.is(Request) || isUntypedAPI || strings.HasSuffix(m.name.value, "Request")
 }
 
 // likelyType returns the type of the message. If the type has a typo, it
