@@ -119,6 +119,8 @@ func TestSchemaWorkflow(t *testing.T) {
 		t.Errorf("with an existing pull request, the workflow created %q", created)
 	}
 	contains(t, "the pull request", runBot("0"), "Update the schemas to 4.4.0", "Produce 13")
+	r.run("git -C ../host log -1 --name-only --branches='kgen-schemas-*'")
+	contains(t, "the pushed commit", r.stdout, "upstream/SOURCE", "wire/produce_request.go")
 	if created := runBot("0"); created != "" {
 		t.Errorf("without a new release, the workflow created %q", created)
 	}
