@@ -57,8 +57,10 @@ func downloadBases(ctx context.Context, old, next Origin) (bases *snapshot, err 
 	}
 
 	// Some servers refuse a hash. Asking by name comes last, because it can download a whole history.
+	moved := old
+	moved.From = next.From
 	next.Path, next.Commit = old.Path, old.Commit
-	for _, o := range slices.Compact([]Origin{old, next}) {
+	for _, o := range slices.Compact([]Origin{moved, old, next}) {
 		if bases, err := download(ctx, o, format); err == nil {
 			return bases, nil
 		}

@@ -59,6 +59,22 @@ func TestMergeWithTheOriginalProtocol(t *testing.T) {
 	}
 }
 
+func TestMovedRepositoryWithTheOriginalProtocol(t *testing.T) {
+	// The pull goes backward, so that the base is not in the history of the new revision.
+	repository, dir := publish(t, files{"A.json": theirText}, files{"A.json": baseText}), t.TempDir()
+	gitrepo.Git(t, repository, "config", "uploadpack.allowFilter", "false")
+	gitrepo.Git(t, repository, "reset", "--hard", "v1")
+	configure(t, "protocol.version", "0")
+	check(t, pull(dir, at(repository, "v2")))
+	write(t, dir, files{"A.json": ourText})
+	moved := filepath.Join(t.TempDir(), "moved")
+	check(t, os.Rename(repository, moved))
+
+	check(t, pull(dir, at(moved, "v1")))
+
+	wantMerged(t, dir)
+}
+
 func TestTemplatesAndHooksDoNotApply(t *testing.T) {
 	for _, key := range []string{"init.templateDir", "core.hooksPath"} {
 		t.Run(key, func(t *testing.T) {
