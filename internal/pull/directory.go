@@ -4,8 +4,10 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -85,6 +87,17 @@ func (d *directory) sum(name string) string {
 		return checksum(text)
 	}
 	return absent
+}
+
+// differentCopies returns the sorted names of the copies that are missing or differ from their bases.
+func (d *directory) differentCopies() []string {
+	var names []string
+	for _, name := range slices.Sorted(maps.Keys(d.record.sums)) {
+		if d.sum(name) != d.record.sums[name] {
+			names = append(names, name)
+		}
+	}
+	return names
 }
 
 // isMerged reports whether an interrupted pull has already merged the named file.

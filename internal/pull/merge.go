@@ -3,12 +3,10 @@ package pull
 import (
 	"context"
 	"fmt"
-	"maps"
-	"regexp"
-	"slices"
 
 	"github.com/kgen-go/kgen/internal/gotool/git"
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/schema"
 )
 
 // An outcome is what an interrupted pull must remember of a merge. It cannot merge the
@@ -91,9 +89,8 @@ func (p *plan) addMerge(name, text string, clash model.Versions) {
 // checkResolved returns an error if an edited copy has conflict markers, which another merge would nest.
 func checkResolved(dir *directory) error {
 	var names []string
-	for _, name := range slices.Sorted(maps.Keys(dir.record.sums)) {
-		isEdited := dir.sum(name) != dir.record.sums[name] && !dir.isMerged(name)
-		if isEdited && hasMarkers(dir.texts[name]) {
+	for _, name := range dir.differentCopies() {
+		if !dir.isMerged(name) && hasMarkers(dir.texts[name]) {
 			names = append(names, name)
 		}
 	}
@@ -104,7 +101,4 @@ func checkResolved(dir *directory) error {
 	return nil
 }
 
-// marker omits "=======", which may underline a heading in a license.
-var marker = regexp.MustCompile(`(?m)^(<{7}|>{7}) `)
-
-func hasMarkers(text string) bool { return marker.MatchString(plain(text)) }
+func hasMarkers(text string) bool { return schema.HasConflict(plain(text)) }

@@ -3,7 +3,6 @@ package pull
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 )
 
@@ -29,11 +28,5 @@ func Verify(path string, wanted Origin) (*Result, error) {
 		return nil, fmt.Errorf("%s has revision %s, not %s", path, old.Revision, wanted.Revision)
 	}
 
-	result := &Result{Old: old, New: old}
-	for _, name := range slices.Sorted(maps.Keys(dir.record.sums)) {
-		if dir.sum(name) != dir.record.sums[name] {
-			result.Different = append(result.Different, name)
-		}
-	}
-	return result, nil
+	return &Result{Old: old, New: old, Different: dir.differentCopies()}, nil
 }

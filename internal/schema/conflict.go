@@ -5,7 +5,11 @@ import (
 	"regexp"
 )
 
+// conflictMarker omits "=======", which may underline a heading in a license.
 var conflictMarker = regexp.MustCompile(`(?m)^(<{7}|>{7}) `)
+
+// HasConflict reports whether a line of text is a marker of a merge conflict.
+func HasConflict(text string) bool { return conflictMarker.MatchString(text) }
 
 // findConflict returns an error at the first marker of a merge conflict in text, or nil.
 func findConflict(text []byte) *syntaxError {
