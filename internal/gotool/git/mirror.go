@@ -57,7 +57,7 @@ func (m Mirror) FetchCommit(ctx context.Context, revision string) (commit string
 	if err := m.fetch(ctx, "", "--depth=1", "--", "origin", revision); err != nil {
 		return "", err
 	}
-	return m.Pipe(ctx, "", "rev-parse", "--verify", "FETCH_HEAD^{commit}")
+	return m.commitOf(ctx, "FETCH_HEAD")
 }
 
 // FetchAncestor downloads a commit by way of a revision that points to it or to a descendant.
@@ -71,8 +71,14 @@ func (m Mirror) FetchAncestor(ctx context.Context, commit, revision string) erro
 	if err := m.fetch(ctx, "", "--unshallow", "--", "origin", revision); err != nil {
 		return err
 	}
-	_, err = m.Pipe(ctx, "", "rev-parse", "--verify", commit+"^{commit}")
+	_, err = m.commitOf(ctx, commit)
 	return err
+}
+
+// commitOf returns the commit of a fetched revision. It avoids the suffix ^{commit}, because
+// the git of MSYS2 and Cygwin drops braces from the arguments that a Windows program passes.
+func (m Mirror) commitOf(ctx context.Context, revision string) (string, error) {
+	return m.Pipe(ctx, "", "rev-parse", "--verify", revision+"^0")
 }
 
 var listedBlob = regexp.MustCompile(`(?m)^\d+ blob (\w+)\t`)
