@@ -42,6 +42,11 @@ func readDirectory(path string) (*directory, error) {
 }
 
 func (d *directory) recordError(err error) error {
+	if errors.Is(err, errConflict) {
+		return fmt.Errorf("cannot use %s: %w\ngit may have mixed two revisions, even in files without a conflict; "+
+			"abort, pull the same revision on both branches, and then merge them", d.join(recordName), err)
+	}
+
 	remedy := "restore the version that belongs to the schemas"
 	if errors.Is(err, errUnknownKey) {
 		remedy = "use a newer kgen"

@@ -209,6 +209,33 @@ func TestChangedAddress(t *testing.T) {
 	wantFiles(t, late, before)
 }
 
+func TestAdviceForTwoMergedPulls(t *testing.T) {
+	repository := publish(t, files{"A.json": baseText}, files{"A.json": theirText}, files{"A.json": baseText})
+	project := publish(t)
+	dir := filepath.Join(project, "upstream")
+	commitPull := func(revision string) {
+		check(t, pull(dir, at(repository, revision)))
+		gitrepo.Commit(t, project)
+	}
+	commitPull("v1")
+	commitPull("v3")
+	gitrepo.Git(t, project, "branch", "other")
+	gitrepo.Git(t, project, "reset", "--hard", "HEAD~")
+	write(t, dir, files{"A.json": ourText})
+	commitPull("v2")
+	wantError(t, exec.Command("git", "-C", project, "merge", "other").Run(), "exit status 1")
+
+	err := pull(dir, at(repository, "v3"))
+	gitrepo.Git(t, project, "merge", "--abort")
+	commitPull("v3")
+	gitrepo.Git(t, project, "merge", "--no-edit", "other")
+
+	wantError(t, err, "pull the same revision on both branches")
+	if diff := cmp.Diff(ourText, read(t, dir)["A.json"]); diff != "" {
+		t.Error(diff)
+	}
+}
+
 func TestEditDuringDownload(t *testing.T) {
 	dir := edited(t, publish(t, files{"A.json": baseText}, files{"A.json": theirText}), nil)
 	want := read(t, dir)

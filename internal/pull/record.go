@@ -46,11 +46,15 @@ func (r record) exists() bool { return r.Commit != "" }
 // errUnknownKey is for a key that a later kgen may have added. Ignoring it would erase it.
 var errUnknownKey = errors.New("unknown key")
 
+// errConflict means that git has merged two pulls. Neither side's record fits the result: if the later
+// revision took back a change of the earlier one, git has kept that change, without a conflict.
+var errConflict = errors.New("it has a merge conflict")
+
 var checksumText = regexp.MustCompile(`^[0-9a-f]{16}$`)
 
 func parseRecord(text string) (record, error) {
 	if hasMarkers(text) {
-		return record{}, errors.New("it has a merge conflict")
+		return record{}, errConflict
 	}
 
 	r := record{sums: map[string]string{}, merges: map[string]outcome{}}
