@@ -236,6 +236,18 @@ func TestAdviceForTwoMergedPulls(t *testing.T) {
 	}
 }
 
+func TestGoingBackRemovesEditsThatUpstreamShares(t *testing.T) {
+	backport := files{"A.json": theirText, "B.json": theirText}
+	dir := edited(t, publish(t, files{"A.json": baseText}, backport), nil)
+	unedited := read(t, dir)
+	write(t, dir, backport)
+
+	check(t, pull(dir, Origin{Revision: "v2"}))
+	check(t, pull(dir, Origin{Revision: "v1"}))
+
+	wantFiles(t, dir, unedited)
+}
+
 func TestEditDuringDownload(t *testing.T) {
 	dir := edited(t, publish(t, files{"A.json": baseText}, files{"A.json": theirText}), nil)
 	want := read(t, dir)
