@@ -14,6 +14,7 @@ import (
 	"syscall"
 
 	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
+	"github.com/kgen-go/kgen/internal/gotool/ospath"
 	"github.com/kgen-go/kgen/internal/gotool/sandbox"
 	"github.com/kgen-go/kgen/internal/pull"
 	"github.com/kgen-go/kgen/internal/text/printable"
@@ -100,6 +101,10 @@ func (opts *pullOptions) Run(std base.Stdio) error {
 	opts.sayRevision(std.Err, result)
 	sayDifferent(std.Err, result.Different)
 	opts.sayOutcomes(std.Err, result)
+	if ospath.FindUp(ospath.Real(opts.dir), isGoVendor) != "" {
+		say(std.Err, "warning: go mod vendor or go work vendor would delete %s, with your edits; "+
+			"move the schemas out of vendor, and remove vendor if it is then empty", opts.dir)
+	}
 
 	const update = "kgen -update -report text ./..."
 	switch {
@@ -112,6 +117,12 @@ func (opts *pullOptions) Run(std base.Stdio) error {
 		say(std.Err, "next, run: %s", update)
 	}
 	return nil
+}
+
+// isGoVendor reports whether dir is the vendor directory of a module or a workspace.
+func isGoVendor(dir string) bool {
+	isBeside := func(name string) bool { return ospath.Exists(filepath.Join(filepath.Dir(dir), name)) }
+	return filepath.Base(dir) == "vendor" && (isBeside("go.mod") || isBeside("go.work"))
 }
 
 // verify takes the place of a pull during a check, which would discard the new schemas.
