@@ -188,7 +188,8 @@ func (opts *pullOptions) sayOutcomes(w io.Writer, r *pull.Result) {
 		if clash.Versions.Low < clash.Versions.High {
 			noun = "versions"
 		}
-		say(w, "%s: both you and upstream added %s %s; to keep upstream's layout, move your changes to tagged fields or a later version",
+		say(w, "%s: both you and upstream added %s %s; unless your changes are a backport, "+
+			"move them to tagged fields or a later version, to keep upstream's layout",
 			filepath.Join(opts.dir, clash.Name), noun, clash.Versions)
 	}
 }
