@@ -6,6 +6,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/kgen-go/kgen/internal/testing/gitrepo"
@@ -123,5 +124,23 @@ func TestCancelDoesNotWaitForTheServer(t *testing.T) {
 
 	if err == nil || ctx.Err() == nil {
 		t.Errorf("error %v, want one after the server has got a request", err)
+	}
+}
+
+func TestSchemasInASubmodule(t *testing.T) {
+	repository := publish(t, files{"A.json": baseText})
+	if err := os.Symlink("sub/B.json", filepath.Join(repository, "B.json")); err != nil {
+		t.Skip("needs symbolic links")
+	}
+	check(t, os.Mkdir(filepath.Join(repository, "sub"), 0o777))
+	gitrepo.Git(t, repository, "update-index", "--add", "--cacheinfo", "160000,"+strings.Repeat("1", 40)+",sub")
+	gitrepo.Commit(t, repository)
+
+	for name, path := range map[string]string{"top": "sub", "below": "sub/schemas", "linkedFile": "."} {
+		t.Run(name, func(t *testing.T) {
+			err := pull(t.TempDir(), Origin{From: gitrepo.FileURL(repository), Path: path, Revision: "HEAD"})
+
+			wantError(t, err, "leads into a submodule")
+		})
 	}
 }

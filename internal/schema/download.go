@@ -2,6 +2,7 @@ package schema
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io/fs"
 	"path"
@@ -36,7 +37,10 @@ func Download(ctx context.Context, mirror git.Mirror, commit, dir string) (map[s
 	}
 
 	var names []string
-	entries, _ := root.ReadDir(dir) // a missing directory has no schemas
+	entries, err := root.ReadDir(dir) // a missing directory has no schemas
+	if errors.Is(err, errSubmodule) {
+		return nil, inSubmodule(dir)
+	}
 	for _, entry := range entries {
 		if !entry.IsDir() && isSchema(entry.Name()) && !isHidden(entry.Name()) {
 			names = append(names, path.Join(dir, entry.Name()))
@@ -55,6 +59,9 @@ func Download(ctx context.Context, mirror git.Mirror, commit, dir string) (map[s
 	files := map[string]string{}
 	for _, name := range names {
 		text, err := readFile(root, name)
+		if errors.Is(err, errSubmodule) {
+			return nil, inSubmodule(name)
+		}
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", name, err)
 		}
@@ -64,4 +71,9 @@ func Download(ctx context.Context, mirror git.Mirror, commit, dir string) (map[s
 		files[path.Base(name)] = string(text)
 	}
 	return files, nil
+}
+
+// inSubmodule replaces the advice to check out a submodule, which the user cannot do in a mirror.
+func inSubmodule(name string) error {
+	return fmt.Errorf("%s leads into a submodule; name that repository with -from, and the directory in it with -path", name)
 }
