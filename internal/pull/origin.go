@@ -50,7 +50,8 @@ var (
 func (o Origin) check() error {
 	switch {
 	case addressWithSecret.MatchString(o.From):
-		return errors.New("the address has credentials, which do not belong in SOURCE; use a credential helper of git")
+		return errors.New("the address has credentials or a user name, which do not belong in SOURCE; " +
+			"remove them and the @, and git will ask you or a credential helper")
 	case !address.MatchString(o.From) || !isPrintable(o.From):
 		return fmt.Errorf("invalid address %q; want https://HOST/PATH, USER@HOST:PATH or file:///PATH", o.From)
 	case !fs.ValidPath(o.Path) || !isPrintable(o.Path):
