@@ -50,7 +50,10 @@ var errUnknownKey = errors.New("unknown key")
 // revision took back a change of the earlier one, git has kept that change, without a conflict.
 var errConflict = errors.New("it has a merge conflict")
 
-var checksumText = regexp.MustCompile(`^[0-9a-f]{16}$`)
+var (
+	keyText      = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
+	checksumText = regexp.MustCompile(`^[0-9a-f]{16}$`)
+)
 
 func parseRecord(text string) (record, error) {
 	if hasMarkers(text) {
@@ -79,6 +82,10 @@ func parseRecord(text string) (record, error) {
 
 func (r *record) addLine(line string) error {
 	key, value, _ := strings.Cut(line, " ")
+	if !keyText.MatchString(key) {
+		return fmt.Errorf("invalid line %.40q", line)
+	}
+
 	set := func(field *string) error {
 		if *field != "" {
 			return fmt.Errorf("it has %q twice", key)
