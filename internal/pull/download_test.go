@@ -107,6 +107,19 @@ func TestAdviceForUnknownRevision(t *testing.T) {
 	}
 }
 
+func TestAdviceForWrongPath(t *testing.T) {
+	repository := publish(t, files{"package.json": baseText})
+	for dir, name := range map[string]string{"log": "JobRecord.json", "web": "config.json", "wire/rpc": "ping_request.json"} {
+		check(t, os.MkdirAll(filepath.Join(repository, dir), 0o777))
+		write(t, filepath.Join(repository, dir), files{name: baseText})
+	}
+	gitrepo.Commit(t, repository)
+
+	err := pull(t.TempDir(), Origin{From: gitrepo.FileURL(repository), Path: "schemas", Revision: "HEAD"})
+
+	wantError(t, err, "with -path, such as:\n\tlog\n\twire/rpc")
+}
+
 // The server responds only after the pull has returned, so a failure is a timeout.
 func TestCancelDoesNotWaitForTheServer(t *testing.T) {
 	useGit(t)

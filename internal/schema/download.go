@@ -6,9 +6,12 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/kgen-go/kgen/internal/gotool/git"
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // DefaultDownloadDir is the directory of the client schemas in Kafka's repository.
@@ -47,7 +50,7 @@ func Download(ctx context.Context, mirror git.Mirror, commit, dir string) (map[s
 		}
 	}
 	if len(names) == 0 {
-		return nil, fmt.Errorf("no *.json files in %s; name their directory with -path", dir)
+		return nil, noSchemasError(root, dir)
 	}
 	for _, name := range notices {
 		if isRegularEntry(root, name) {
@@ -76,4 +79,27 @@ func Download(ctx context.Context, mirror git.Mirror, commit, dir string) (map[s
 // inSubmodule replaces the advice to check out a submodule, which the user cannot do in a mirror.
 func inSubmodule(name string) error {
 	return fmt.Errorf("%s leads into a submodule; name that repository with -from, and the directory in it with -path", name)
+}
+
+// typicalSchemaName matches the file of a request, a metadata record or a coordinator's value.
+var typicalSchemaName = regexp.MustCompile(`(?i)(request|record|value)\.json$`)
+
+// noSchemasError suggests the directories of a revision that may have the schemas instead of dir.
+// It goes by the names of files, because reading each would take a connection.
+func noSchemasError(revision fs.FS, dir string) error {
+	err := fmt.Errorf("no *.json files in %s; name their directory with -path", dir)
+
+	var dirs []string
+	jsonFiles, _, _ := listFiles(revision, ".", origin{}) // a partial list helps too
+	for _, name := range jsonFiles {
+		other := printable.Line(path.Dir(name))
+		if typicalSchemaName.MatchString(name) && isNewChoice(dirs, other) {
+			dirs = append(dirs, other)
+		}
+	}
+
+	if len(dirs) == 0 {
+		return err
+	}
+	return fmt.Errorf("%w, such as:\n\t%s", err, strings.Join(dirs, "\n\t"))
 }
