@@ -155,7 +155,7 @@ Copy the facts from Kafka's schemas, but write all descriptions in your own word
 
 ### Errors from kgen's rules
 
-- [ ] ` + "`Extra.json`: field A: unknown entityType \"rackId\"; want brokerId, groupId, producerId, topicName or transactionalId; to accept it, pass -accept unknown-entity [unknown-entity]" + `
+- [ ] ` + "`Extra.json`: field A: unknown entityType \"rackId\", which does not affect the bytes; kgen knows brokerId, groupId, producerId, topicName and transactionalId [unknown-entity]" + `
 
 ### For ` + "`CHANGELOG.md`" + `: what breaks if users select the new set
 

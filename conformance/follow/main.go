@@ -138,7 +138,7 @@ func compareSet(set jars.Set, version, work string, out io.Writer) (section, err
 
 // load reads a set. A new release may use keys and values that kgen does not know
 // yet, so load accepts them and returns the errors that kgen reports without
-// -accept.
+// -accept, and the warnings about such values.
 func load(source string) (set *model.Set, refused []string, err error) {
 	files, diagnostics, err := schema.Load([]string{source}, schemas.FS())
 	if err != nil {
@@ -157,7 +157,7 @@ func load(source string) (set *model.Set, refused []string, err error) {
 
 	_, diagnostics = model.Build(files, model.Options{})
 	for _, d := range diagnostics {
-		if !d.Warning {
+		if !d.Warning || d.Rule == "unknown-entity" || d.Rule == "unknown-listener" {
 			refused = append(refused, fmt.Sprintf("`%s`: %s [%s]", path.Base(d.Path), d.Message, d.Rule))
 		}
 	}

@@ -47,8 +47,9 @@ func rulesByID() map[string]Rule {
 type checker struct {
 	options     Options
 	allowances  map[*schema.File][]allowance
-	rule        *Rule        // the current rule
-	file        *schema.File // the file of the current message
+	omitted     map[*schema.File]bool // by Options.Only
+	rule        *Rule                 // the current rule
+	file        *schema.File          // the file of the current message
 	diagnostics []schema.Diagnostic
 }
 

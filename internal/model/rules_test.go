@@ -185,12 +185,12 @@ func TestUnknownKeysAsWarnings(t *testing.T) {
 	set, diagnostics := Build(files, Options{Accept: Accept{Level: AcceptAll}})
 
 	want := []string{
-		`LampRequest.json:2:61: warning: message LampRequest: unknown listener "edgeGateway"; ` +
-			`want zkBroker, broker or controller [unknown-listener]`,
+		`LampRequest.json:2:61: warning: message LampRequest: unknown listener "edgeGateway", ` +
+			`which does not affect the bytes; kgen knows zkBroker, broker and controller [unknown-listener]`,
 		`LampRequest.json:3:53: warning: message LampRequest: unknown key "stewards" [unknown-key]`,
 		`LampRequest.json:4:68: warning: field Lamp: unknown key "sensitive" [unknown-key]`,
-		`LampRequest.json:4:101: warning: field Lamp: unknown entityType "lampId"; ` +
-			`want brokerId, groupId, producerId, topicName or transactionalId [unknown-entity]`,
+		`LampRequest.json:4:101: warning: field Lamp: unknown entityType "lampId", which does not affect the bytes; ` +
+			`kgen knows brokerId, groupId, producerId, topicName and transactionalId [unknown-entity]`,
 	}
 	var got []string
 	for _, d := range diagnostics {
@@ -207,6 +207,31 @@ func TestUnknownKeysAsWarnings(t *testing.T) {
 	set, diagnostics = Build(files, Options{})
 	if set != nil || len(diagnostics) != 4 || !schema.HasErrors(diagnostics) {
 		t.Errorf("without the option got set %v, diagnostics %v", set, diagnostics)
+	}
+}
+
+func TestIsTypo(t *testing.T) {
+	entities := sortedKeys(entityKinds)
+	tests := []struct {
+		name         string
+		known, words []string
+		want         bool
+	}{
+		{"misspelt", entities, []string{"topicname", "TopicNames", "GROUPIDS", "transactionId", "borkerId"}, true},
+		{"shortened", entities, []string{"topic", "Group", "transaction", "name"}, true},
+		{"malformed", entities, []string{"", "topic_name", "lamp id", "lamp\nId"}, true},
+		{"new", entities, []string{"mirrorName", "streamId", "nodeId", "topicId", "producerEpoch", "shareGroupId"}, false},
+		{"wrong_listener", knownListeners, []string{"brokers", "zk", "controler", "broker,controller"}, true},
+		{"new_listener", knownListeners, []string{"gateway", "observer"}, false},
+	}
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			for _, word := range test.words {
+				if got := isTypo(word, test.known); got != test.want {
+					t.Errorf("isTypo(%q) = %t, want %t", word, got, test.want)
+				}
+			}
+		})
 	}
 }
 

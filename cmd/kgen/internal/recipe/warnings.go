@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kgen-go/kgen/cmd/kgen/internal/base"
 	"github.com/kgen-go/kgen/internal/codegen"
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/model/diagfmt"
@@ -13,7 +14,25 @@ import (
 
 // printWarnings prints the warnings that the user can act on and may not have seen yet.
 func (log Log) printWarnings(warnings []schema.Diagnostic) error {
-	return diagfmt.Print(log.To, slices.DeleteFunc(warnings, log.hides), log.Format)
+	warnings = slices.DeleteFunc(warnings, log.hides)
+	if !log.Verbose && log.Format != base.FormatJSON {
+		warnings = oncePerLabel(warnings)
+	}
+	return diagfmt.Print(log.To, warnings, log.Format)
+}
+
+var unknownLabel = regexp.MustCompile(`unknown (entityType|listener) "\w+"`)
+
+// oncePerLabel keeps only the first warning about each unknown entityType or listener.
+func oncePerLabel(warnings []schema.Diagnostic) (kept []schema.Diagnostic) {
+	seen := map[string]bool{}
+	for _, d := range warnings {
+		if label := unknownLabel.FindString(d.Message); label == "" || !seen[label] {
+			seen[label] = true
+			kept = append(kept, d)
+		}
+	}
+	return kept
 }
 
 func (log Log) hides(d schema.Diagnostic) bool {
