@@ -47,9 +47,8 @@ func rulesByID() map[string]Rule {
 type checker struct {
 	options     Options
 	allowances  map[*schema.File][]allowance
-	omitted     map[*schema.File]bool // by Options.Only
-	rule        *Rule                 // the current rule
-	file        *schema.File          // the file of the current message
+	rule        *Rule        // the current rule
+	file        *schema.File // the file of the current message
 	diagnostics []schema.Diagnostic
 }
 
