@@ -70,6 +70,16 @@ func descriptions(t *testing.T) map[string]string {
 		all[code.String()] = code.Meaning()
 	}
 
+	for _, name := range []string{"kafka", "groupcoordinator", "sharecoordinator"} {
+		_, set, err := generated.Load("embedded:"+name, model.Options{})
+		check(t, err)
+		addDescriptions(all, set)
+	}
+	return all
+}
+
+// addDescriptions adds the texts of the messages and fields in a set to all, by path.
+func addDescriptions(all map[string]string, set *model.Set) {
 	var addFields func(path string, s *model.Struct)
 	addFields = func(path string, s *model.Struct) {
 		for _, f := range s.Fields {
@@ -79,13 +89,8 @@ func descriptions(t *testing.T) map[string]string {
 			}
 		}
 	}
-	for _, name := range []string{"kafka", "groupcoordinator", "sharecoordinator"} {
-		_, set, err := generated.Load("embedded:"+name, model.Options{})
-		check(t, err)
-		for _, m := range set.Messages {
-			all[m.Name] = strings.Join(m.Comments, " ")
-			addFields(m.Name, m.Body)
-		}
+	for _, m := range set.Messages {
+		all[m.Name] = strings.Join(m.Comments, " ")
+		addFields(m.Name, m.Body)
 	}
-	return all
 }

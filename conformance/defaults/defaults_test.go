@@ -14,7 +14,6 @@ import (
 
 	"github.com/kgen-go/kgen/conformance/internal/cluster"
 	"github.com/kgen-go/kgen/conformance/internal/java"
-	"github.com/kgen-go/kgen/internal/codegen/gogen"
 	"github.com/kgen-go/kgen/internal/kafkadata/defaults"
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/testing/generated"
@@ -200,14 +199,7 @@ func TestKafkasSchemasGetEveryNote(t *testing.T) {
 	_, set, err := generated.Load(jar, model.Options{})
 	check(t, err)
 
-	files, _, err := gogen.Generate(set, gogen.Options{Package: "wire"})
-	check(t, err)
-
-	var source strings.Builder
-	for _, f := range files {
-		source.Write(f.Content)
-	}
-	unwrapped := strings.ReplaceAll(source.String(), "\n\t// ", " ")
+	unwrapped := unwrappedSource(t, set)
 	for _, row := range defaults.Table {
 		want := 0
 		for _, f := range row.Fields {

@@ -4,6 +4,8 @@
 // The [Table] has three readers: the generator, which adds a note to the comment of each
 // field, the rule "unset" of kgen vet, and a test that writes the table in docs/messages.md.
 // The tests in conformance/defaults check each field against a broker.
+//
+// The generator also adds [Corrections] to the descriptions in Kafka's own schemas.
 package defaults
 
 // A Row describes fields that do the same harm.
