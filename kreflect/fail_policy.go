@@ -37,6 +37,10 @@ type fillPolicy struct {
 	// have no items. Otherwise it keeps its default, which callers can tell apart.
 	emptiesArray func(to *Field, sources []itemSource) bool
 
+	// setsConfigSource marks the settings that a result repeats as those of the topic. Java's
+	// admin client fails on the default source, -1.
+	setsConfigSource bool
+
 	// These are Kafka's exceptions.
 	codeReplacesItems  bool     // a result with its own error code lists no nested results
 	emptiesNullStrings bool     // a null string is repeated as an empty one
@@ -65,6 +69,8 @@ func policyFor(mode fillMode, response string, version int16) fillPolicy {
 		p.emptiesNullStrings = slices.Contains(emptiesNullOnFailure, response)
 		p.unknownFields = unknownOnFailure[response]
 	}
+
+	p.setsConfigSource = p.succeeds && response == "CreateTopicsResponse"
 	return p
 }
 

@@ -206,12 +206,9 @@ func listOffsetsRows() []row {
 }
 
 func topicRows() []row {
-	const echoedConfigs = "the response repeats only the names and values of configurations"
-	validated := because(echoedConfigs+", and a topic that is not created has no ID",
-		"ConfigSource: 1, then -1", "TopicId: set, then zero")
+	validated := because("a topic that is not created has no ID", "TopicId: set, then zero")
 	return []row{
-		{name: "CreateTopics", version: 7,
-			request: createTopic(createdTopic, 2, 1), fake: because(echoedConfigs, "ConfigSource: 1, then -1")},
+		{name: "CreateTopics", version: 7, request: createTopic(createdTopic, 2, 1)},
 		{name: "CreateTopics of an existing name", version: 7, request: createTopic(filledTopic, 1, 1)},
 		{name: "CreateTopics of an empty name", version: 7, request: createTopic("", 1, 1)},
 		{name: "CreateTopics of a name with a space", version: 7, request: createTopic("my orders", 1, 1)},
