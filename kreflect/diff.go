@@ -69,6 +69,9 @@ func Equal(a, b kwire.Message, version int16) bool {
 // are compared by index, so an element inserted at the front makes all later
 // ones differ.
 //
+// Printing the result with %v redacts secrets, but %#v and JSON show them. To log
+// it with slog's JSON handler, set [ReplaceAttr] or pass it through [fmt.Sprint].
+//
 // Diff panics if a or b is nil, if their types differ, or if they have no
 // schema metadata; see [Of].
 func Diff[M kwire.Message](a, b M, version int16) []Difference {

@@ -1,6 +1,7 @@
 package kreflect
 
 import (
+	"fmt"
 	"log/slog"
 	"reflect"
 	"strconv"
@@ -52,14 +53,23 @@ func (t LogText) LogValue() slog.Value { return slog.StringValue(t.String()) }
 
 // ReplaceAttr formats messages as [Log] does. Set it in [slog.HandlerOptions]
 // to redact secrets even where a caller forgets to use Log. It applies to
-// messages that are attribute values, but not to messages inside other structs
-// or slices.
+// attribute values that are messages or the result of [Diff]. It does not redact
+// those inside other structs, slices or maps, or a part of a message, such as
+// req.Resources.
 func ReplaceAttr(_ []string, a slog.Attr) slog.Attr {
 	if a.Value.Kind() != slog.KindAny {
 		return a
 	}
 
 	value := a.Value.Any()
+	if differences, ok := value.([]Difference); ok { // slog does not call LogValue for elements
+		var lines []string
+		for _, d := range differences {
+			lines = append(lines, fmt.Sprint(d)) // fmt recovers if d was built without a Field
+		}
+		return slog.Any(a.Key, lines)
+	}
+
 	if v := reflect.ValueOf(value); v.Kind() == reflect.Struct { // only pointers implement kwire.Message
 		value = addressable(v).Addr().Interface()
 	}

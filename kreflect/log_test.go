@@ -65,6 +65,18 @@ func TestDifferenceLogValue(t *testing.T) {
 	}
 }
 
+func TestReplaceAttrRedactsDiff(t *testing.T) {
+	a, b := &kafka.SaslAuthenticateRequest{AuthBytes: []byte("hunter2")}, kafka.NewSaslAuthenticateRequest()
+	var out bytes.Buffer
+	logger := slog.New(slog.NewJSONHandler(&out, &slog.HandlerOptions{ReplaceAttr: kreflect.ReplaceAttr}))
+
+	logger.Info("changed", "what", kreflect.Diff(a, b, 2))
+
+	if want := `"what":["AuthBytes: (redacted), changed"]`; !strings.Contains(out.String(), want) {
+		t.Errorf("logged %swant %s", out.String(), want)
+	}
+}
+
 func TestLogLength(t *testing.T) {
 	longest := 0
 	forRandom(t, func(t *testing.T, _ *rand.Rand, m kwire.Message, _ int16) {
