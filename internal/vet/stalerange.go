@@ -20,8 +20,7 @@ func (c *checker) checkRangeCopy(loop *ast.RangeStmt) {
 		return // a variable that the loop does not declare can be read after it
 	}
 	v := c.info.Defs[name]
-	isCopy := v != nil && is[*types.Struct](underlying(v.Type())) && c.structOf(v.Type()) != nil
-	if !isCopy {
+	if !c.holdsStruct(v) {
 		return
 	}
 
@@ -30,12 +29,34 @@ func (c *checker) checkRangeCopy(loop *ast.RangeStmt) {
 	}
 }
 
+// checkIndexCopy is like checkRangeCopy, for a variable that name declares as a copy of an element:
+//
+//	topic := resp.Topics[i]
+//	topic.ErrorCode = kerror.UnknownTopicOrPartition
+func (c *checker) checkIndexCopy(name *ast.Ident) {
+	v := c.info.Defs[name]
+	if !c.holdsStruct(v) || !c.isLocal(name) || !is[*ast.IndexExpr](ast.Unparen(c.assignedValue(name))) {
+		return
+	}
+
+	if write := c.firstUnreadWrite(v, c.block(name)); write != nil {
+		c.report(write, ruleStale, nil,
+			"%s is a copy of the element, so this write is lost; use a pointer, or store the copy back", name.Name)
+	}
+}
+
+// holdsStruct reports whether v, which may be nil, is a generated struct and not a pointer to one.
+func (c *checker) holdsStruct(v types.Object) bool {
+	return v != nil && is[*types.Struct](underlying(v.Type())) && c.structOf(v.Type()) != nil
+}
+
 // firstUnreadWrite returns the first write to a field of v that nothing in body may read, or nil.
 //
 // Only v.F as the target of an assignment, of ++ or --, or of kwire.Add is a write, even if the
 // pointer from kwire.Add is kept. Any other use of v.F is a read, before or after the write;
 // that includes v.F.G = x. Any other use of v, such as a method call, may read every field.
-func (c *checker) firstUnreadWrite(v types.Object, body *ast.BlockStmt) *ast.SelectorExpr {
+// A read that only extends the field does not count; see extendsItself.
+func (c *checker) firstUnreadWrite(v types.Object, body ast.Node) *ast.SelectorExpr {
 	var writes []*ast.SelectorExpr
 	isRead := map[string]bool{}
 	for n := range ast.Preorder(body) {
@@ -50,7 +71,7 @@ func (c *checker) firstUnreadWrite(v types.Object, body *ast.BlockStmt) *ast.Sel
 			return nil
 		case c.isModified(field) || c.isAddedTo(field):
 			writes = append(writes, field)
-		default:
+		case !c.extendsItself(field):
 			isRead[field.Sel.Name] = true
 		}
 	}
@@ -61,4 +82,24 @@ func (c *checker) firstUnreadWrite(v types.Object, body *ast.BlockStmt) *ast.Sel
 		}
 	}
 	return nil
+}
+
+// extendsItself reports whether read is the second v.F in "v.F = append(v.F, x)" or "v.F = x + v.F".
+// Other calls do not qualify, because they may use the value.
+func (c *checker) extendsItself(read *ast.SelectorExpr) bool {
+	var result ast.Expr
+	switch outer := c.parent(read).(type) {
+	case *ast.BinaryExpr:
+		for outer != nil && outer.Op == token.ADD { // the sum can have more than two terms
+			result = outer
+			outer, _ = c.parent(outer).(*ast.BinaryExpr)
+		}
+	case *ast.CallExpr:
+		if c.builtin(outer) == "append" && outer.Args[0] == read {
+			result = outer
+		}
+	}
+
+	target, ok := c.assignedTo(result).(*ast.SelectorExpr)
+	return ok && c.isAssigned(target) && c.object(target) == c.object(read) && c.object(target.X) == c.object(read.X)
 }

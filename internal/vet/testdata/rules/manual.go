@@ -48,7 +48,7 @@ func manualRangeCopy(resp *kafka.MetadataResponse) {
 
 func manualMissedRangeCopy(req *kafka.FetchRequest) {
 	for _, topic := range req.Topics {
-		topic.Topic = "tenant." + topic.Topic
+		topic.Topic = fmt.Sprint("tenant.", topic.Topic)
 	}
 }
 

@@ -61,3 +61,48 @@ func usesRangeCopy(req *deletion, pointers []*topic, use func(*topic)) (count in
 	}
 	return count + len(last.Name)
 }
+
+func extendsCopy(req *deletion, other *topic, send func(int64) int64) {
+	for _, t := range req.Topics {
+		t.Partitions = append(t.Partitions, other.Partitions...) // want t is a copy
+	}
+	for _, t := range req.Topics {
+		t.Name = "tenant." + t.Name // want t is a copy
+	}
+	for _, t := range req.Topics {
+		t.Name = t.Name + "." + other.Name // want t is a copy
+	}
+	for _, t := range req.Topics {
+		t.Name = "tenant." + t.Name
+		other.Name = "old." + t.Name
+	}
+	for _, p := range other.Partitions {
+		for range 3 {
+			p.Offset = send(p.Offset)
+		}
+	}
+}
+
+func writesToIndexCopy(req *deletion, byName map[string]topic, pointers []*topic) (named topic) {
+	lost := req.Topics[0]
+	lost.Name = "orders" // want lost is a copy of the element, so this write is lost; use a pointer
+	if t, ok := byName["orders"]; ok {
+		kwire.Add(&t.Partitions).Offset = 1 // want t is a copy
+	}
+
+	stored := req.Topics[0]
+	stored.Name = "orders"
+	req.Topics[0] = stored
+
+	pointer := pointers[0]
+	pointer.Name = "orders"
+
+	shared := req.Topics[0]
+	shared.Partitions[0].Offset = 1
+
+	named, ok := byName["orders"] // declares only ok
+	if ok {
+		named.Name = "payments"
+	}
+	return
+}
