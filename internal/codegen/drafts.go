@@ -70,6 +70,7 @@ func (cfg Config) goOptions(all *model.Set) gogen.Options {
 		Package:    cfg.Package,
 		Side:       cfg.Side,
 		OmitAbsent: cfg.OmitAbsent,
+		JSON:       cfg.JSON,
 		Unpruned:   all,
 		Overrides:  cfg.Templates.Overrides,
 	}
