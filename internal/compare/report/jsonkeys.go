@@ -1,0 +1,70 @@
+package report
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/kgen-go/kgen/internal/codegen/gogen"
+	"github.com/kgen-go/kgen/internal/compare"
+)
+
+// jsonNotes returns the lines of the summary about the JSON that encoding/json reads and writes.
+func (r *Report) jsonNotes() []string {
+	switch {
+	case r.HadJSON && r.HasJSON:
+		return r.changedJSONKeys()
+	case r.HasJSON:
+		return append(r.changedJSONKeys(),
+			"json.Unmarshal now resets the message and rejects unknown keys, even those of a struct that embeds it")
+	case r.HadJSON:
+		return append(r.changedJSONKeys(),
+			"json.Unmarshal no longer sets defaults or rejects unknown keys, and underscores matter; migrate stored JSON")
+	case slices.ContainsFunc(r.diffs, losesJSONKey):
+		return []string{jsonKeyNote}
+	}
+	return nil
+}
+
+// changedJSONKeys lists the keys that differ. They come from the struct tags, and not
+// from the value of -json, because one of the packages may have tags from an override.
+func (r *Report) changedJSONKeys() []string {
+	const (
+		lost      = "JSON keys to migrate in stored JSON"
+		respelled = "JSON keys that Marshal spells differently"
+	)
+	was, is := r.jsonKeys[oldSet], r.jsonKeys[newSet]
+
+	var keys listing
+	addIfChanged := func(label, from, to string) {
+		if from != "" && to != "" && from != to {
+			keys.add(label, from+" to "+to)
+		}
+	}
+
+	for _, d := range r.diffs {
+		switch {
+		case d.Kind == compare.FieldRemoved:
+			keys.add(lost, was[oldGoName(d)]+" (removed)")
+		case losesJSONKey(d):
+			addIfChanged(lost, was[oldGoName(d)], is[goName(d)])
+		case d.Kind == compare.Name && d.Field != "":
+			addIfChanged(respelled, was[oldGoName(d)], is[goName(d)])
+		}
+	}
+	for _, field := range slices.Sorted(maps.Keys(was)) {
+		addIfChanged(respelled, was[field], is[field])
+	}
+	return keys.lines()
+}
+
+const jsonKeyNote = "Renamed fields: the JSON key changes too, and encoding/json ignores the old one; migrate stored JSON"
+
+// losesJSONKey reports whether d renames a field so that encoding/json no longer reads its old
+// key. That package matches keys regardless of case.
+func losesJSONKey(d compare.Difference) bool {
+	if d.Kind != compare.Name || d.Field == "" {
+		return false
+	}
+	return !strings.EqualFold(gogen.FieldName(d.Old.Value), gogen.FieldName(d.New.Value))
+}
