@@ -1,5 +1,5 @@
-// Package templates_test tests the templates in examples/templates/sarama, and the manual's
-// templates for JSON and YAML.
+// Package templates_test tests the templates in examples/templates/sarama, and what the
+// manual says about YAML.
 package templates_test
 
 import (

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"testing"
 )
 
@@ -22,23 +21,22 @@ require (
 replace github.com/kgen-go/kgen => %q
 `
 
-// hereDocument captures the path and the text of a file that a page writes with cat.
-var hereDocument = regexp.MustCompile(`(?ms)^cat > (\S+) <<'EOF'\n(.*?)^EOF$`)
-
-// YAML libraries must treat the templates in docs/messages.md as that page says.
+// YAML libraries must treat -json as docs/messages.md says, and likewise the templates that preceded it.
 func TestYAMLLibraries(t *testing.T) {
-	dir := t.TempDir()
 	kgenDir, err := filepath.Abs(root)
 	must(t, err)
-	write(t, filepath.Join(dir, "go.mod"), fmt.Sprintf(yamlModule, kgenDir))
-	must(t, os.CopyFS(dir, os.DirFS("testdata/yaml")))
 
-	for _, match := range hereDocument.FindAllStringSubmatch(read(t, root+"/docs/messages.md"), -1) {
-		path, text := filepath.Join(dir, match[1]), match[2]
-		must(t, os.MkdirAll(filepath.Dir(path), 0o755))
-		write(t, path, text)
+	for flag, value := range map[string]string{
+		"json":      "snake",
+		"templates": filepath.Join(kgenDir, "examples/templates/json"),
+	} {
+		t.Run(flag, func(t *testing.T) {
+			dir := t.TempDir()
+			write(t, filepath.Join(dir, "go.mod"), fmt.Sprintf(yamlModule, kgenDir))
+			must(t, os.CopyFS(dir, os.DirFS("testdata/yaml")))
+
+			mustRun(t, dir, kgenPath, "-out", "wire", "-only", "Fetch,OffsetFetch", "-"+flag, value)
+			mustRun(t, dir, "go", "test", "-mod=mod", ".")
+		})
 	}
-
-	mustRun(t, dir, kgenPath, "-out", "wire", "-only", "Fetch,OffsetFetch", "-templates", "own")
-	mustRun(t, dir, "go", "test", "-mod=mod", ".")
 }
