@@ -94,7 +94,11 @@ func jsonClashes(messages []*model.Message) []schema.Diagnostic {
 	var diagnostics []schema.Diagnostic
 	for _, m := range messages {
 		for _, s := range newMessageGen(m, Options{}).all() {
-			taken := map[string]string{"unmarshaljson": "the method UnmarshalJSON", "unknowntags": "the key for unknown tags"}
+			taken := map[string]string{
+				"unmarshaljson":        "the method UnmarshalJSON",
+				"unmarshaljsonlenient": "the method UnmarshalJSONLenient",
+				"unknowntags":          "the key for unknown tags",
+			}
 			for _, f := range liveFields(s) {
 				folded := strings.ToLower(f.Name)
 				if other, found := taken[folded]; found {
