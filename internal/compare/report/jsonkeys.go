@@ -31,6 +31,7 @@ func (r *Report) jsonNotes() []string {
 func (r *Report) changedJSONKeys() []string {
 	const (
 		lost      = "JSON keys to migrate in stored JSON"
+		added     = "JSON keys that json.Unmarshal rejects in the old package"
 		respelled = "JSON keys that Marshal spells differently"
 	)
 	was, is := r.jsonKeys[oldSet], r.jsonKeys[newSet]
@@ -44,10 +45,12 @@ func (r *Report) changedJSONKeys() []string {
 
 	for _, d := range r.diffs {
 		switch {
+		case d.Kind == compare.FieldAdded && r.HadJSON:
+			keys.add(added, qualifiedKey(is, goName(d)))
 		case d.Kind == compare.FieldRemoved:
-			keys.add(lost, was[oldGoName(d)]+" (removed)")
+			keys.add(lost, qualifiedKey(was, oldGoName(d))+" (removed)")
 		case losesJSONKey(d):
-			addIfChanged(lost, was[oldGoName(d)], is[goName(d)])
+			keys.add(lost, qualifiedKey(was, oldGoName(d))+" to "+is[goName(d)])
 		case d.Kind == compare.Name && d.Field != "":
 			addIfChanged(respelled, was[oldGoName(d)], is[goName(d)])
 		}
@@ -56,6 +59,13 @@ func (r *Report) changedJSONKeys() []string {
 		addIfChanged(respelled, was[field], is[field])
 	}
 	return keys.lines()
+}
+
+// qualifiedKey returns "FetchRequest.replica_id" for the field "FetchRequest.ReplicaId",
+// because other structs can have the same key.
+func qualifiedKey(keys map[string]string, field string) string {
+	owner, _, _ := strings.Cut(field, ".")
+	return owner + "." + keys[field]
 }
 
 const jsonKeyNote = "Renamed fields: the JSON key changes too, and encoding/json ignores the old one; migrate stored JSON"
