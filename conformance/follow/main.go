@@ -157,7 +157,7 @@ func load(source string) (set *model.Set, refused []string, err error) {
 
 	_, diagnostics = model.Build(files, model.Options{})
 	for _, d := range diagnostics {
-		if !d.Warning || d.Rule == "unknown-entity" || d.Rule == "unknown-listener" {
+		if !d.Warning || d.Rule == "unknown-entity" {
 			refused = append(refused, fmt.Sprintf("`%s`: %s [%s]", path.Base(d.Path), d.Message, d.Rule))
 		}
 	}

@@ -185,8 +185,8 @@ func TestUnknownKeysAsWarnings(t *testing.T) {
 	set, diagnostics := Build(files, Options{Accept: Accept{Level: AcceptAll}})
 
 	want := []string{
-		`LampRequest.json:2:61: warning: message LampRequest: unknown listener "edgeGateway", ` +
-			`which does not affect the bytes; kgen knows zkBroker, broker and controller [unknown-listener]`,
+		`LampRequest.json:2:61: warning: message LampRequest: unknown listener "edgeGateway"; ` +
+			`want zkBroker, broker or controller [unknown-listener]`,
 		`LampRequest.json:3:53: warning: message LampRequest: unknown key "stewards" [unknown-key]`,
 		`LampRequest.json:4:68: warning: field Lamp: unknown key "sensitive" [unknown-key]`,
 		`LampRequest.json:4:101: warning: field Lamp: unknown entityType "lampId", which does not affect the bytes; ` +
@@ -213,21 +213,19 @@ func TestUnknownKeysAsWarnings(t *testing.T) {
 func TestIsTypo(t *testing.T) {
 	entities := sortedKeys(entityKinds)
 	tests := []struct {
-		name         string
-		known, words []string
-		want         bool
+		name  string
+		words []string
+		want  bool
 	}{
-		{"misspelt", entities, []string{"topicname", "TopicNames", "GROUPIDS", "transactionId", "borkerId"}, true},
-		{"shortened", entities, []string{"topic", "Group", "transaction", "name"}, true},
-		{"malformed", entities, []string{"", "topic_name", "lamp id", "lamp\nId"}, true},
-		{"new", entities, []string{"mirrorName", "streamId", "nodeId", "topicId", "producerEpoch", "shareGroupId"}, false},
-		{"wrong_listener", knownListeners, []string{"brokers", "zk", "controler", "broker,controller"}, true},
-		{"new_listener", knownListeners, []string{"gateway", "observer"}, false},
+		{"misspelt", []string{"topicname", "TopicNames", "GROUPIDS", "transactionId", "borkerId"}, true},
+		{"shortened", []string{"topic", "Group", "transaction", "name"}, true},
+		{"malformed", []string{"", "topic_name", "lamp id", "lamp\nId"}, true},
+		{"new", []string{"mirrorName", "streamId", "nodeId", "topicId", "producerEpoch", "shareGroupId"}, false},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			for _, word := range test.words {
-				if got := isTypo(word, test.known); got != test.want {
+				if got := isTypo(word, entities); got != test.want {
 					t.Errorf("isTypo(%q) = %t, want %t", word, got, test.want)
 				}
 			}

@@ -16,19 +16,19 @@ import (
 func (log Log) printWarnings(warnings []schema.Diagnostic) error {
 	warnings = slices.DeleteFunc(warnings, log.hides)
 	if !log.Verbose && log.Format != base.FormatJSON {
-		warnings = oncePerLabel(warnings)
+		warnings = oncePerEntity(warnings)
 	}
 	return diagfmt.Print(log.To, warnings, log.Format)
 }
 
-var unknownLabel = regexp.MustCompile(`unknown (entityType|listener) "\w+"`)
+var unknownEntity = regexp.MustCompile(`unknown entityType "\w+"`)
 
-// oncePerLabel keeps only the first warning about each unknown entityType or listener.
-func oncePerLabel(warnings []schema.Diagnostic) (kept []schema.Diagnostic) {
+// oncePerEntity keeps only the first warning about each unknown entityType.
+func oncePerEntity(warnings []schema.Diagnostic) (kept []schema.Diagnostic) {
 	seen := map[string]bool{}
 	for _, d := range warnings {
-		if label := unknownLabel.FindString(d.Message); label == "" || !seen[label] {
-			seen[label] = true
+		if entity := unknownEntity.FindString(d.Message); entity == "" || !seen[entity] {
+			seen[entity] = true
 			kept = append(kept, d)
 		}
 	}
