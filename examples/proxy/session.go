@@ -53,8 +53,9 @@ var errDrop = errors.New("drop the frame")
 // pump forwards the frames that rewrite returns, until it fails or a connection closes.
 func (s *session) pump(from io.Reader, to net.Conn, rewrite func([]byte) ([]byte, error), done chan<- struct{}) {
 	defer func() { done <- struct{}{} }()
+	frames := newFrameReader(from)
 	for {
-		content, err := kwire.ReadFrame(from, nil, maxFrame)
+		content, err := frames.next() // overwrites the previous frame
 		if err == nil {
 			content, err = rewrite(content)
 		}
@@ -68,7 +69,7 @@ func (s *session) pump(from io.Reader, to net.Conn, rewrite func([]byte) ([]byte
 			return
 		}
 
-		if err := kwire.WriteFrame(to, content); err != nil {
+		if err := writeFrame(to, content); err != nil {
 			return
 		}
 	}

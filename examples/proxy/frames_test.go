@@ -1,0 +1,81 @@
+package proxy
+
+import (
+	"bytes"
+	"io"
+	"runtime"
+	"strings"
+	"testing"
+	"weak"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kreflect"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+func TestFramesOfChangingSizesArriveIntact(t *testing.T) {
+	p := new(Proxy)
+	defer p.Close()
+	l := connect(t, p)
+
+	for i, size := range []int{0, 100_000, 1, readAhead, 2 << 20, 20_000, maxReused + 1, 5} {
+		padding := strings.Repeat(string(rune('a'+i)), size)
+		l.forwards(dialog{vendor[0] + padding, vendor[1] + padding})
+	}
+}
+
+type readerFunc func([]byte) (int, error)
+
+func (f readerFunc) Read(b []byte) (int, error) { return f(b) }
+
+func TestIdleConnectionKeepsNoFrame(t *testing.T) {
+	var frame weak.Pointer[byte]
+	idle := readerFunc(func([]byte) (int, error) {
+		runtime.GC()
+		if frame.Value() != nil {
+			t.Error("the last frame is alive while the reader waits")
+		}
+		return 0, io.EOF
+	})
+	frames := newFrameReader(io.MultiReader(strings.NewReader("\x00\x01\x00\x00"+strings.Repeat("x", 1<<16)), idle))
+
+	content, err := frames.next()
+	if err != nil {
+		t.Fatal(err)
+	}
+	frame = weak.Make(&content[0])
+
+	if _, err := frames.next(); err != io.EOF {
+		t.Errorf("next() = %v, want io.EOF", err)
+	}
+}
+
+func TestLogMayKeepMessages(t *testing.T) {
+	type entry struct {
+		message kreflect.LogText
+		text    string
+	}
+	const letters = "abc"
+	entries := make(chan entry, len(letters))
+	p := &Proxy{Log: func(m kreflect.LogText, _ error) { entries <- entry{m, m.String()} }}
+	defer p.Close()
+	l := connect(t, p)
+
+	for _, letter := range []byte(letters) {
+		req := kafka.NewProduceRequest()
+		topic := kwire.Add(&req.TopicData)
+		topic.Name = string(letter)
+		kwire.Add(&topic.PartitionData).Records = bytes.Repeat([]byte{letter}, 100)
+		frame, err := kafka.AppendRequest(nil, 1, "c", req, 11)
+		if err != nil {
+			t.Fatal(err)
+		}
+		l.forwards(dialog{">" + string(frame[4:])})
+	}
+
+	for range letters {
+		if e := <-entries; e.message.String() != e.text {
+			t.Errorf("a logged message changed from %s to %s", e.text, e.message)
+		}
+	}
+}
