@@ -1,0 +1,5 @@
+//go:build !race
+
+package kapi
+
+const raceDetector = false

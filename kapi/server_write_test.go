@@ -1,0 +1,186 @@
+package kapi_test
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"net"
+	"runtime"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/alloc"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// serveRecords responds to Fetch with MinBytes partitions, which have the result of records.
+func serveRecords(t *testing.T, s *kapi.Server, records func(size int32) []byte) {
+	kapi.Handle(s, func(_ *header, req *kafka.FetchRequest, resp *kafka.FetchResponse) error {
+		topic := kwire.Add(&resp.Responses)
+		for i := range req.MinBytes {
+			p := kwire.Add(&topic.Partitions)
+			p.PartitionIndex, p.Records = i, records(req.MaxBytes)
+			p.PreferredReadReplica = 1 // before version 11, the server must trim this and encode again
+		}
+		return nil
+	})
+	wantError(t, s.Start("127.0.0.1:0"), nil)
+	t.Cleanup(func() { s.Close() })
+}
+
+func newRecords(size int32) []byte { return bytes.Repeat([]byte{byte(size)}, int(size)) }
+
+func fetchFrame(partitions, size int32, version int16) []byte {
+	req := kafka.NewFetchRequest()
+	req.MinBytes, req.MaxBytes = partitions, size
+	return must(kafka.AppendRequest(nil, size, "c", req, version))
+}
+
+func dialTCP(t *testing.T, s *kapi.Server) net.Conn {
+	conn := must(net.Dial("tcp", s.Addr().String()))
+	t.Cleanup(func() { conn.Close() })
+	conn.SetDeadline(time.Now().Add(time.Minute))
+	return conn
+}
+
+// sendFrame returns the response to a frame, without its size.
+func sendFrame(conn net.Conn, frame []byte) []byte {
+	must(conn.Write(frame))
+	return must(kwire.ReadFrame(conn, nil, kwire.MaxLen))
+}
+
+func withAndWithoutLock(t *testing.T, test func(*testing.T, *kapi.Server)) {
+	t.Run("Lock", func(t *testing.T) { test(t, &kapi.Server{Lock: new(sync.Mutex)}) })
+	t.Run("NoLock", func(t *testing.T) { test(t, new(kapi.Server)) })
+}
+
+func TestSentFramesEqualAnswers(t *testing.T) {
+	withAndWithoutLock(t, func(t *testing.T, s *kapi.Server) {
+		serveRecords(t, s, newRecords)
+		shapes := [][2]int32{{1, 0}, {1, 700_000}, {1, 510}, {32, 9000}, {600, 5000}, {600, 600}, {3000, 400}, {0, 0}}
+
+		background(t, 4, func(client int) {
+			conn := dialTCP(t, s)
+			for _, shape := range shapes {
+				for _, version := range []int16{4, 12} {
+					frame := fetchFrame(shape[0], shape[1]+int32(client), version)
+					if !bytes.Equal(sendFrame(conn, frame), must(s.Answer(frame[4:]))[4:]) {
+						t.Errorf("v%d, partitions and bytes %v: the frame differs from that of Answer", version, shape)
+					}
+				}
+			}
+		})()
+	})
+}
+
+func TestRecordsAreCopiedUnderLock(t *testing.T) {
+	shared := newRecords(100_001)
+	want := slices.Clone(shared)
+	s := &kapi.Server{Lock: unlockHook(func() { clear(shared) })}
+	serveRecords(t, s, func(int32) []byte { return shared })
+
+	if got := sendFrame(dialTCP(t, s), fetchFrame(1, 0, 12)); !bytes.Contains(got, want) {
+		t.Error("the response has changes that were made after Unlock")
+	}
+}
+
+// With writev, the race detector would fail this test.
+func TestHandlerPrecedesItsResponse(t *testing.T) {
+	s, calls := new(kapi.Server), 0
+	serveRecords(t, s, func(size int32) []byte { calls++; return newRecords(size) })
+	conn, frame := dialTCP(t, s), fetchFrame(1, 20_000, 12)
+
+	for want := 1; want <= 10; want++ {
+		if sendFrame(conn, frame); calls != want {
+			t.Fatalf("%d calls, want %d", calls, want)
+		}
+	}
+}
+
+func TestSentRecordsAreNotAllocated(t *testing.T) {
+	withAndWithoutLock(t, func(t *testing.T, s *kapi.Server) {
+		stored := newRecords(1 << 20)
+		serveRecords(t, s, func(int32) []byte { return stored })
+		conn, frame := dialTCP(t, s), fetchFrame(1, 0, 12)
+		response := must(s.Answer(frame[4:]))
+
+		got := alloc.MinBytes(func() {
+			must(conn.Write(frame))
+			must(io.ReadFull(conn, response))
+		})
+
+		if got > 64<<10 {
+			t.Errorf("a response of 1 MiB allocates %d bytes", got)
+		}
+	})
+}
+
+func TestIdleConnectionKeepsNoResponse(t *testing.T) {
+	withAndWithoutLock(t, func(t *testing.T, s *kapi.Server) {
+		const conns = 32
+		serveRecords(t, s, newRecords)
+		inUse := func() int { runtime.GC(); return alloc.InUse() } // pools last for two collections
+		before := inUse()
+
+		for range conns {
+			conn := dialTCP(t, s)
+			sendFrame(conn, fetchFrame(512, 5000, 12))
+			sendFrame(conn, must(kafka.AppendRequest(nil, 1, "c", kafka.NewApiVersionsRequest(), 0)))
+		}
+
+		if got := (inUse() - before) / conns; got > 16<<10 {
+			t.Errorf("both ends of an idle connection keep %d bytes", got)
+		}
+	})
+}
+
+func TestFailedResponseIsLoggedAsWrite(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("Windows may buffer the whole response")
+	}
+	logged := make(chan error, 1)
+	s, stored := &kapi.Server{Log: func(err error) { logged <- err }}, newRecords(1<<20)
+	serveRecords(t, s, func(int32) []byte { return stored })
+	conn := dialTCP(t, s)
+
+	must(conn.Write(fetchFrame(64, 0, 12)))
+	must(conn.Read(make([]byte, 1)))
+	conn.Close()
+
+	if got := fmt.Sprint(<-logged); !strings.HasPrefix(got, "write tcp") || strings.Contains(got, "writev") {
+		t.Errorf("logged %q, want an error of Write", got)
+	}
+}
+
+// A keepingConn keeps the slices that it is given, although io.Writer forbids that.
+type keepingConn struct {
+	net.Conn
+	requests io.Reader
+	written  [][]byte
+}
+
+func (c *keepingConn) Read(b []byte) (int, error) { return c.requests.Read(b) }
+
+func (c *keepingConn) Write(b []byte) (int, error) {
+	c.written = append(c.written, b)
+	return len(b), nil
+}
+
+func TestFakeConnectionGetsWholeFramesToKeep(t *testing.T) {
+	s := new(kapi.Server)
+	serveRecords(t, s, newRecords)
+	first, second := fetchFrame(1, 20_001, 12), fetchFrame(1, 20_000, 12)
+	conn := &keepingConn{requests: bytes.NewReader(slices.Concat(first, second))}
+
+	s.ServeConn(conn)
+
+	want := [][]byte{must(s.Answer(first[4:])), must(s.Answer(second[4:]))}
+	if !slices.EqualFunc(conn.written, want, bytes.Equal) {
+		t.Errorf("the %d writes differ from the two frames of Answer", len(conn.written))
+	}
+}
