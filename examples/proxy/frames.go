@@ -43,9 +43,10 @@ func (r *frameReader) next() (content []byte, err error) {
 }
 
 // writeFrame is like kwire.WriteFrame, but a TCP connection sends a large frame together with
-// its size, in one system call.
-func writeFrame(to net.Conn, content []byte) error {
-	if len(content) <= readAhead || len(content) > kwire.MaxLen {
+// its size, in one system call. It avoids that call, writev, if there is a Log: the race
+// detector would not know that Log has returned when the peer gets the frame.
+func (p *Proxy) writeFrame(to net.Conn, content []byte) error {
+	if p.Log != nil || len(content) <= readAhead || len(content) > kwire.MaxLen {
 		return kwire.WriteFrame(to, content)
 	}
 	frame := net.Buffers{binary.BigEndian.AppendUint32(nil, uint32(len(content))), content}

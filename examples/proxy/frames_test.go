@@ -79,3 +79,21 @@ func TestLogMayKeepMessages(t *testing.T) {
 		}
 	}
 }
+
+// With writev, the race detector would fail this test.
+func TestLogPrecedesForwarding(t *testing.T) {
+	logged := 0
+	p := &Proxy{Log: func(kreflect.LogText, error) { logged++ }}
+	defer p.Close()
+	l := connect(t, p)
+	frame, err := kafka.AppendRequest(nil, 1, "c", &kafka.SaslAuthenticateRequest{AuthBytes: make([]byte, 20_000)}, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for want := 1; want <= 10; want++ {
+		if l.forwards(dialog{">" + string(frame[4:])}); logged != want {
+			t.Fatalf("%d messages are logged, want %d", logged, want)
+		}
+	}
+}

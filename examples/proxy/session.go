@@ -69,7 +69,7 @@ func (s *session) pump(from io.Reader, to net.Conn, rewrite func([]byte) ([]byte
 			return
 		}
 
-		if err := writeFrame(to, content); err != nil {
+		if err := s.writeFrame(to, content); err != nil {
 			return
 		}
 	}
