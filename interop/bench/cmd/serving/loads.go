@@ -26,9 +26,10 @@ var loads = []load{
 	newLoad(0, "Produce 100 B", 4000, 1, produce(100)),
 	newLoad(1, "Produce 100 B, 5 in flight", 4000, 5, produce(100)),
 	newLoad(2, "Produce 16 KiB", 4000, 1, produce(16<<10)),
-	newLoad(3, "Produce 1 MiB", 128, 1, produce(1<<20)),
-	newLoad(4, "Fetch 16 KiB", 4000, 1, fetch(16<<10)),
-	newLoad(5, "Fetch 1 MiB", 128, 1, fetch(1<<20)),
+	newLoad(3, "Produce 1,000,000 B", 128, 1, produce(1_000_000)), // ReadFrame takes a further step above 1 MiB
+	newLoad(4, "Produce 1 MiB", 128, 1, produce(1<<20)),
+	newLoad(5, "Fetch 16 KiB", 4000, 1, fetch(16<<10)),
+	newLoad(6, "Fetch 1 MiB", 128, 1, fetch(1<<20)),
 }
 
 func newLoad(id int32, name string, count, inFlight int, req kwire.Message) load {

@@ -55,15 +55,13 @@ func main() {
 // A usage is what a process has consumed. Linux does not count splice among the calls.
 type usage struct{ micros, bytes, calls float64 }
 
-// liveHeap paces the garbage collector, as in the other benchmarks.
-var liveHeap, garbage []byte
-
 // runSubject prints the address of a subject, and then its usage for each line of input.
 func runSubject(name, broker string) {
 	runtime.GOMAXPROCS(1)
-	liveHeap = make([]byte, 64<<20)
+	liveHeap := make([]byte, 64<<20) // paces the garbage collector, as in the other benchmarks
+	defer runtime.KeepAlive(liveHeap)
 	for range 3 * 64 { // touch the heap's pages before the measurement
-		garbage = bytes.Repeat([]byte{1}, 1<<20)
+		runtime.KeepAlive(bytes.Repeat([]byte{1}, 1<<20))
 	}
 	fmt.Println(listenAs(name, broker))
 

@@ -7,6 +7,7 @@ import (
 	"encoding/binary"
 	"io"
 	"net"
+	"sync"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
@@ -16,7 +17,7 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-var subjectNames = []string{"canned", "kmsg", "loop", "tuned loop", "kapi.Server", "io.Copy", "examples/proxy"}
+var subjectNames = []string{"canned", "kmsg", "loop", "tuned loop", "kapi.Server", "with Lock", "io.Copy", "examples/proxy"}
 
 const maxFrame = 16 << 20
 
@@ -24,7 +25,9 @@ const maxFrame = 16 << 20
 func listenAs(name, broker string) net.Addr {
 	switch name {
 	case "kapi.Server":
-		return startServer()
+		return startServer(nil)
+	case "with Lock":
+		return startServer(new(sync.Mutex))
 	case "examples/proxy":
 		return must(new(proxy.Proxy).Listen(broker))
 	}
@@ -47,8 +50,8 @@ func listenAs(name, broker string) net.Addr {
 	return l.Addr()
 }
 
-func startServer() net.Addr {
-	s := &kapi.Server{Lenient: true}
+func startServer(lock sync.Locker) net.Addr {
+	s := &kapi.Server{Lenient: true, Lock: lock}
 	kapi.Handle(s, func(*kapi.RequestHeader, *kafka.ProduceRequest, *kafka.ProduceResponse) error { return nil })
 	kapi.Handle(s, func(_ *kapi.RequestHeader, req *kafka.FetchRequest, resp *kafka.FetchResponse) error {
 		p := &resp.Responses[0].Partitions[0]
