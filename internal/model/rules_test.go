@@ -217,7 +217,7 @@ func TestIsTypo(t *testing.T) {
 		words []string
 		want  bool
 	}{
-		{"misspelt", []string{"topicname", "TopicNames", "GROUPIDS", "transactionId", "borkerId"}, true},
+		{"misspelled", []string{"topicname", "TopicNames", "GROUPIDS", "transactionId", "borkerId"}, true},
 		{"shortened", []string{"topic", "Group", "transaction", "name"}, true},
 		{"malformed", []string{"", "topic_name", "lamp id", "lamp\nId"}, true},
 		{"new", []string{"mirrorName", "streamId", "nodeId", "topicId", "producerEpoch", "shareGroupId"}, false},
