@@ -60,6 +60,26 @@ func TestMergeWithTheOriginalProtocol(t *testing.T) {
 	}
 }
 
+// The git of MSYS2 and Cygwin loses the braces in the arguments that a Windows program passes.
+func TestArgumentsOfGitHaveNoBraces(t *testing.T) {
+	// With the original protocol and an advanced branch, the pull also fetches an ancestor.
+	repository, dir := publish(t, files{"A.json": baseText}, files{"A.json": theirText}), t.TempDir()
+	gitrepo.Git(t, repository, "config", "uploadpack.allowFilter", "false")
+	gitrepo.Git(t, repository, "branch", "stable", "v1")
+	configure(t, "protocol.version", "0")
+	check(t, pull(dir, at(repository, "stable")))
+	write(t, dir, files{"A.json": ourText})
+	gitrepo.Git(t, repository, "branch", "-f", "stable", "v2")
+	logs := t.TempDir()
+	t.Setenv("GIT_TRACE", filepath.Join(logs, "trace"))
+
+	check(t, pull(dir, Origin{Revision: "v2"}))
+
+	if trace := read(t, logs)["trace"]; !strings.Contains(trace, "--unshallow") || strings.Contains(trace, "{") {
+		t.Errorf("want a fetch with --unshallow, and no braces; git ran:\n%s", trace)
+	}
+}
+
 func TestMovedRepositoryWithTheOriginalProtocol(t *testing.T) {
 	// The pull goes backward, so that the base is not in the history of the new revision.
 	repository, dir := publish(t, files{"A.json": theirText}, files{"A.json": baseText}), t.TempDir()
