@@ -5,6 +5,8 @@
 //     strategy for each request;
 //   - the classes that send the other requests, listed in testdata/senders.txt;
 //   - the responses of a cluster with three brokers.
+//
+// It also tests Cluster.SetRoute on that cluster.
 package routes
 
 import (
