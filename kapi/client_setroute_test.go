@@ -118,6 +118,26 @@ func TestSetRouteSparesAnotherAPIWithTheKey(t *testing.T) {
 	}
 }
 
+func TestLatestRouteOutlastsClose(t *testing.T) {
+	n := newNetwork()
+	n.shift.Store(1) // the coordinator is neither the controller nor the first bootstrap server
+	var got atomic.Int32
+	on(n, func(node int32, _ *kafka.HeartbeatRequest, _ *kafka.HeartbeatResponse) error {
+		got.Store(node)
+		return nil
+	})
+	c := n.connect(t, 0)
+	c.SetRoute(new(laterGroup), kapi.Controller)
+	c.SetRoute(new(laterGroup), kapi.GroupCoordinator)
+
+	c.Close()
+	_, err := kapi.Ask(t.Context(), c, newLaterGroup("g1"))
+
+	if want := n.coordinator("g1"); err != nil || got.Load() != want {
+		t.Errorf("broker %d got the request, with error %v; want broker %d", got.Load(), err, want)
+	}
+}
+
 func TestSetRouteFollowsTheCoordinatorAndAppliesOnce(t *testing.T) {
 	for name, result := range map[string]error{
 		"success":         nil,
