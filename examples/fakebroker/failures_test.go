@@ -91,7 +91,7 @@ func TestFetchOfRecreatedTopic(t *testing.T) {
 	asked.TopicId = b.addTopic("orders", 1).id
 	kwire.Add(&asked.Partitions)
 	b.Before = func(*kafka.RequestHeader, kwire.Message) error {
-		b.topics = nil // as another client can while the Fetch waits
+		b.removeTopic(b.topics[0]) // as another client can while the Fetch waits
 		b.addTopic("orders", 1)
 		return nil
 	}

@@ -97,3 +97,36 @@ func TestAddTopicKeepsExistingTopic(t *testing.T) {
 		t.Errorf("Metadata lists %+v, want one topic with one partition", resp.Topics)
 	}
 }
+
+// A search of the list would make it quadratic to add or describe many topics.
+func TestAddAndLookupDoNotVisitOtherTopics(t *testing.T) {
+	b := NewUnstarted()
+	b.topics = []*topic{nil} // a visit panics
+
+	b.AddTopic("orders", 1)
+
+	added := b.topics[1]
+	if byName, byID := b.topic("orders", kwire.UUID{}), b.topic("", added.id); byName != added || byID != added {
+		t.Errorf("found %v by name and %v by ID, want %v", byName, byID, added)
+	}
+}
+
+func TestDeletedTopicIsUnknownByNameAndID(t *testing.T) {
+	b := NewUnstarted()
+	id, name := b.addTopic("orders", 1).id, kwire.StringOf("orders")
+	conn := dial(t, b)
+
+	deletion := kafka.NewDeleteTopicsRequest()
+	kwire.Add(&deletion.Topics).Name = name
+	do(t, conn, deletion)
+
+	for want, asked := range map[kerror.Code]kafka.MetadataRequestTopic{
+		kerror.UnknownTopicOrPartition: {Name: name},
+		kerror.UnknownTopicId:          {TopicId: id},
+	} {
+		req := &kafka.MetadataRequest{Topics: []kafka.MetadataRequestTopic{asked}}
+		if got := do(t, conn, req).Topics[0].ErrorCode; got != want {
+			t.Errorf("Metadata for %+v returned %v, want %v", asked, got, want)
+		}
+	}
+}
