@@ -35,7 +35,8 @@ func (c *checker) checkRangeCopy(loop *ast.RangeStmt) {
 //	topic.ErrorCode = kerror.UnknownTopicOrPartition
 func (c *checker) checkIndexCopy(name *ast.Ident) {
 	v := c.info.Defs[name]
-	if !c.holdsStruct(v) || !c.isLocal(name) || !is[*ast.IndexExpr](ast.Unparen(c.assignedValue(name))) {
+	isCopy := c.holdsStruct(v) && c.isLocal(name) && is[*ast.IndexExpr](ast.Unparen(c.assignedValue(name)))
+	if !isCopy {
 		return
 	}
 
@@ -98,6 +99,9 @@ func (c *checker) extendsItself(read *ast.SelectorExpr) bool {
 		if c.builtin(outer) == "append" && outer.Args[0] == read {
 			result = outer
 		}
+	}
+	if result == nil {
+		return false
 	}
 
 	target, ok := c.assignedTo(result).(*ast.SelectorExpr)

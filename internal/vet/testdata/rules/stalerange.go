@@ -106,3 +106,25 @@ func writesToIndexCopy(req *deletion, byName map[string]topic, pointers []*topic
 	}
 	return
 }
+
+var sharedCopy = []topic{{}}[0]
+
+func readsIndexCopyElsewhere(req *deletion, send func(topic)) {
+	sharedCopy.Name = "orders"
+
+	deferred := req.Topics[0]
+	defer func() { send(deferred) }()
+	deferred.Name = "orders"
+
+	for next := req.Topics[0]; len(next.Name) < 3; {
+		next.Name = next.Name + "x"
+	}
+
+	switch chosen := req.Topics[0]; len(req.Topics) {
+	case 1:
+		chosen.Name = "orders"
+		fallthrough
+	default:
+		send(chosen)
+	}
+}
