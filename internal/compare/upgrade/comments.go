@@ -47,16 +47,15 @@ func (p *Package) FieldComments(m *model.Message, f *model.Field) []string {
 	if !isGenerated {
 		doc = gogen.FieldText(f)
 	}
-	return slices.DeleteFunc(strings.Split(doc, "\n\n"), isWarning)
+	return slices.DeleteFunc(strings.Split(doc, "\n\n"), isKgenNote)
 }
 
-// isWarning reports whether a paragraph is kgen's note on a harmful default, or one of its corrections.
-func isWarning(paragraph string) bool {
+// isKgenNote reports whether a paragraph is kgen's note on a harmful default, or one of its corrections.
+func isKgenNote(paragraph string) bool {
 	text := strings.Join(strings.Fields(paragraph), " ")
-	if slices.ContainsFunc(defaults.Corrections, func(c defaults.Correction) bool { return text == c.Note }) {
-		return true
-	}
-	return slices.ContainsFunc(defaults.Table, func(row defaults.Row) bool {
+	isCorrection := slices.ContainsFunc(defaults.Corrections, func(c defaults.Correction) bool { return text == c.Note })
+	isWarning := slices.ContainsFunc(defaults.Table, func(row defaults.Row) bool {
 		return text == row.Note.Advice || text == strings.TrimSpace(row.Note.Effect+" "+row.Note.Advice)
 	})
+	return isCorrection || isWarning
 }

@@ -1,6 +1,7 @@
 package upgrade
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/kgen-go/kgen/internal/kafkadata/defaults"
@@ -8,7 +9,8 @@ import (
 
 func TestCorrectionsAreNotQuotedAsSchemaText(t *testing.T) {
 	for _, correction := range defaults.Corrections {
-		if !isWarning(correction.Note) {
+		wrapped := strings.Replace(correction.Note, " ", "\n", 1)
+		if !isKgenNote(wrapped) {
 			t.Errorf("a report could quote %q", correction.Note)
 		}
 	}
