@@ -2,6 +2,7 @@ package defaults
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/kgen-go/kgen/gen/kafka"
@@ -46,6 +47,22 @@ var clusterClaims = []claim{
 		want: `"NONE"`,
 	},
 	{
+		name: "FailedFeatureUpdateHasNoResults",
+		quotes: []quote{
+			{"UpdateFeaturesResponse.Results", "leaves this empty if they fail"},
+		},
+		run:  updateWithUnknownFeature,
+		want: "valid: NONE with 1 results, with an unknown feature: INVALID_UPDATE_VERSION with 0 results",
+	},
+	{
+		name: "TopicIDHidesNames",
+		quotes: []quote{
+			{"MetadataRequest.Topics.TopicId", "silently ignores those that have only a name"},
+		},
+		run:  mixNamesAndIDs,
+		want: "beside a name: " + covered + ", beside an ID: " + omitted,
+	},
+	{
 		name: "ControllerUnregistersWithEmptyMessage",
 		quotes: []quote{
 			{"UnregisterControllerResponse.ErrorMessage", "null or empty when there is none"},
@@ -77,15 +94,20 @@ var clusterClaims = []claim{
 }
 
 // lastClaim leaves the cluster without a broker, so nothing can run after it. It is also the
-// trial of the default of BrokerId.
+// trial of the default of BrokerId, and the only one in which a partition has no leader.
 var lastClaim = claim{
 	name: "RunningBrokerIsUnregistered",
 	quotes: []quote{
 		{"UnregisterBrokerRequest.BrokerId", "even if the broker is running"},
 		{"UnregisterBrokerResponse.ErrorMessage", "null or empty when there is none"},
+		{"DescribeTopicPartitionsResponse.Topics.Partitions.ErrorCode", "sends 0 even if the partition has no leader, unlike in Metadata"},
 	},
-	run:  unregisterRunningBroker,
-	want: `the default: BROKER_ID_NOT_REGISTERED, the running broker: NONE with message ""`,
+	run: func(c *client) string {
+		tp := c.newTopic()
+		return unregisterRunningBroker(c) + "; " + describeLeader(c, tp)
+	},
+	want: `the default: BROKER_ID_NOT_REGISTERED, the running broker: NONE with message ""; ` +
+		"DescribeTopicPartitions: NONE with leader -1, Metadata: LEADER_NOT_AVAILABLE",
 }
 
 func alterWithNull(c *client) string {
@@ -110,6 +132,8 @@ const (
 	unsafeDowngrade = 3
 
 	spareFeature = "eligible.leader.replicas.version" // no trial needs it
+
+	lastWithResults = 1 // version of UpdateFeatures
 )
 
 // newFeatureCheck returns a request that only validates a change.
@@ -140,9 +164,34 @@ func downgradeMetadata(c *client) string {
 }
 
 func featureUpdateMessage(c *client) string {
-	const lastWithResults = 1
 	resp := callVersion(c, newFeatureCheck(spareFeature, 0, safeDowngrade), lastWithResults)
 	return resp.Results[0].ErrorMessage.String()
+}
+
+func updateWithUnknownFeature(c *client) string {
+	valid, mixed := newFeatureCheck(spareFeature, 0, safeDowngrade), newFeatureCheck(spareFeature, 0, safeDowngrade)
+	unknown := kwire.Add(&mixed.FeatureUpdates)
+	unknown.Feature, unknown.MaxVersionLevel = "unknown.version", 1
+
+	update := func(req *kafka.UpdateFeaturesRequest) string {
+		resp := sendUntilFinal(c, req, lastWithResults)
+		return fmt.Sprintf("%v with %d results", resp.ErrorCode, len(resp.Results))
+	}
+	return fmt.Sprintf("valid: %s, with an unknown feature: %s", update(valid), update(mixed))
+}
+
+func mixNamesAndIDs(c *client) string {
+	named, other := c.newTopic(), c.newTopic()
+	isNamed := func(result kafka.MetadataResponseTopic) bool { return result.Name.Value == named.name }
+	askBeside := func(entry kafka.MetadataRequestTopic) string {
+		req := kafka.NewMetadataRequest()
+		req.Topics = []kafka.MetadataRequestTopic{{Name: kwire.StringOf(named.name)}, entry}
+		return coverage(slices.ContainsFunc(call(c, req).Topics, isNamed))
+	}
+
+	return fmt.Sprintf("beside a name: %s, beside an ID: %s",
+		askBeside(kafka.MetadataRequestTopic{Name: kwire.StringOf(other.name)}),
+		askBeside(kafka.MetadataRequestTopic{TopicId: other.id}))
 }
 
 // controller connects to the controller listener of the client's node.
@@ -204,4 +253,15 @@ func unregisterRunningBroker(c *client) string {
 		c.until("the cluster has no broker", func() bool { return len(send(c, kafka.NewMetadataRequest()).Brokers) == 0 })
 	}
 	return fmt.Sprintf("the default: %v, the running broker: %v with message %v", withDefault, resp.ErrorCode, resp.ErrorMessage)
+}
+
+func describeLeader(c *client, tp topic) string {
+	describe := kafka.NewDescribeTopicPartitionsRequest()
+	kwire.Add(&describe.Topics).Name = tp.name
+	partition := send(c, describe).Topics[0].Partitions[0]
+
+	metadata := kafka.NewMetadataRequest()
+	kwire.Add(&metadata.Topics).Name = kwire.StringOf(tp.name)
+	return fmt.Sprintf("DescribeTopicPartitions: %v with leader %d, Metadata: %v",
+		partition.ErrorCode, partition.LeaderId, firstCode(send(c, metadata)))
 }

@@ -22,6 +22,31 @@ var groupClaims = []claim{
 		want: "null type: INCONSISTENT_GROUP_PROTOCOL, null name: INCONSISTENT_GROUP_PROTOCOL, both set: NONE",
 	},
 	{
+		name: "CoordinatorIsFoundWithMessage",
+		quotes: []quote{
+			{"FindCoordinatorResponse.ErrorMessage", "sends the text NONE on success"},
+			{"FindCoordinatorResponse.Coordinators.ErrorMessage", "null or empty when there is none"},
+		},
+		run:  coordinatorMessages,
+		want: `for one key: "NONE", in a list: ""`,
+	},
+	{
+		name: "ConsumerJoinsWithTimeout",
+		quotes: []quote{
+			{"ConsumerGroupHeartbeatRequest.RebalanceTimeoutMs", "not allowed on joining"},
+		},
+		run:  joinConsumerWithoutTimeout,
+		want: "joining: unset: INVALID_REQUEST, set: NONE; rejoining: unset: INVALID_REQUEST, set: NONE",
+	},
+	{
+		name: "ConsumerJoinsWithEmptyPartitions",
+		quotes: []quote{
+			{"ConsumerGroupHeartbeatRequest.TopicPartitions", "On joining, it must be an empty list, not null"},
+		},
+		run:  joinConsumerWithPartitions,
+		want: "null: INVALID_REQUEST, one partition: INVALID_REQUEST, empty: NONE",
+	},
+	{
 		name: "StaticConsumerLeavesWithInstanceID",
 		quotes: []quote{
 			{"ConsumerGroupHeartbeatRequest.InstanceId", "must when MemberEpoch is 0 or -2"},
@@ -80,14 +105,46 @@ func syncWithNulls(c *client) string {
 		finalCode(c, &noType), finalCode(c, &noName), finalCode(c, req))
 }
 
-// joinAsStaticConsumer subscribes to a topic by name, and returns the request that it sent.
-func (c *client) joinAsStaticConsumer() *kafka.ConsumerGroupHeartbeatRequest {
+func coordinatorMessages(c *client) string {
+	const lastWithOneKey = 3
+	single := callVersion(c, &kafka.FindCoordinatorRequest{Key: c.name}, lastWithOneKey)
+	listed := call(c, &kafka.FindCoordinatorRequest{CoordinatorKeys: []string{c.name}}).Coordinators[0]
+	return fmt.Sprintf("for one key: %v, in a list: %v", single.ErrorMessage, listed.ErrorMessage)
+}
+
+// newConsumerJoin returns the first heartbeat of a dynamic member that subscribes to a topic by name.
+func (c *client) newConsumerJoin() *kafka.ConsumerGroupHeartbeatRequest {
 	c.t.Helper()
 	c.findCoordinator(kenum.CoordinatorTypeGroup)
 	req := kafka.NewConsumerGroupHeartbeatRequest()
-	req.GroupId, req.MemberId, req.InstanceId = c.name, c.name, kwire.StringOf(c.name)
+	req.GroupId, req.MemberId = c.name, c.name
 	req.RebalanceTimeoutMs, req.SubscribedTopicNames = ampleMs, []string{c.name}
 	req.TopicPartitions = []kafka.ConsumerGroupHeartbeatRequestTopicPartitions{}
+	return req
+}
+
+func joinConsumerWithoutTimeout(c *client) string {
+	req := c.newConsumerJoin()
+	lacking := *req
+	lacking.RebalanceTimeoutMs = -1
+	return fmt.Sprintf("joining: %s; rejoining: %s", unsetThenSet(c, &lacking, req), unsetThenSet(c, &lacking, req))
+}
+
+func joinConsumerWithPartitions(c *client) string {
+	empty := c.newConsumerJoin()
+	null, filled := *empty, *empty
+	null.TopicPartitions = nil
+	held := kwire.Add(&filled.TopicPartitions)
+	held.TopicId, held.Partitions = c.newTopic().id, []int32{0}
+
+	return fmt.Sprintf("null: %v, one partition: %v, empty: %v", finalCode(c, &null), finalCode(c, &filled), finalCode(c, empty))
+}
+
+// joinAsStaticConsumer subscribes to a topic by name, and returns the request that it sent.
+func (c *client) joinAsStaticConsumer() *kafka.ConsumerGroupHeartbeatRequest {
+	c.t.Helper()
+	req := c.newConsumerJoin()
+	req.InstanceId = kwire.StringOf(c.name)
 	call(c, req)
 	return req
 }

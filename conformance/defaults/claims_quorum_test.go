@@ -8,7 +8,7 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// quorumClaims are about reading the metadata log from a controller.
+// quorumClaims are about the controllers: their voters, and reading their metadata log.
 var quorumClaims = []claim{
 	{
 		name: "MetadataLogNeedsBothEpochs",
@@ -35,6 +35,17 @@ var quorumClaims = []claim{
 		run: fetchMissingPieces,
 		want: "valid: NONE with 1 topics, missing snapshot: UNKNOWN_SERVER_ERROR with 0 topics, " +
 			"bad position: UNKNOWN_SERVER_ERROR with 0 topics",
+	},
+	{
+		name: "VoterChangeRejectsEmptyClusterID",
+		quotes: []quote{
+			{"AddRaftVoterRequest.ClusterId", "null skips the check. The default, an empty string, is rejected"},
+			{"RemoveRaftVoterRequest.ClusterId", "null skips the check. The default, an empty string, is rejected"},
+			{"UpdateRaftVoterRequest.ClusterId", "null skips the check. The default, an empty string, is rejected"},
+		},
+		run: changeVotersInClusters,
+		want: "empty: [INCONSISTENT_CLUSTER_ID INCONSISTENT_CLUSTER_ID INCONSISTENT_CLUSTER_ID], " +
+			"null: [INVALID_REQUEST INVALID_REQUEST INVALID_REQUEST], its own: [INVALID_REQUEST INVALID_REQUEST INVALID_REQUEST]",
 	},
 }
 
@@ -114,4 +125,19 @@ func fetchMissingPieces(c *client) string {
 		return fmt.Sprintf("%v with %d topics", resp.ErrorCode, len(resp.Topics))
 	}
 	return fmt.Sprintf("valid: %s, missing snapshot: %s, bad position: %s", fetch(valid), fetch(missing), fetch(badPosition))
+}
+
+// The requests name no valid voter, so those that pass the check of the cluster ID fail too, and change nothing.
+func changeVotersInClusters(c *client) string {
+	epoch, controller := c.quorumEpoch(), c.controller()
+	change := func(id kwire.NullString) []kerror.Code {
+		return []kerror.Code{
+			send(controller, &kafka.AddRaftVoterRequest{ClusterId: id, TimeoutMs: ampleMs}).ErrorCode,
+			send(controller, &kafka.RemoveRaftVoterRequest{ClusterId: id}).ErrorCode,
+			send(controller, &kafka.UpdateRaftVoterRequest{ClusterId: id, CurrentLeaderEpoch: epoch}).ErrorCode,
+		}
+	}
+
+	own := call(c, kafka.NewMetadataRequest()).ClusterId
+	return fmt.Sprintf("empty: %v, null: %v, its own: %v", change(kwire.StringOf("")), change(kwire.NullString{}), change(own))
 }

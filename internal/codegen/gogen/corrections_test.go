@@ -49,6 +49,38 @@ func TestCorrectionNeedsKafkasField(t *testing.T) {
 	}
 }
 
+func TestCorrectionFollowsTheDescription(t *testing.T) {
+	const corrected = "The original.\n\t//\n\t// If any topic has an ID, Kafka 4.4"
+	for name, test := range map[string]struct {
+		defaultID string
+		want      bool
+	}{
+		"zero UUID":    {"AAAAAAAAAAAAAAAAAAAAAA", true},
+		"another UUID": {"AAAAAAAAAAAAAAAAAAAAAQ", false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			text := fmt.Appendf(nil, `{"type": "request", "name": "MetadataRequest", "apiKey": 3, "listeners": ["broker"],
+				"validVersions": "12", "flexibleVersions": "0+", "fields": [{"name": "Topics", "type": "[]Topic", "versions": "0+",
+				"fields": [{"name": "TopicId", "type": "uuid", "versions": "0+", "default": %q, "about": "The original."}]}]}`,
+				test.defaultID)
+			set := buildSet(t, &txtar.Archive{Files: []txtar.File{{Name: "MetadataRequest.json", Data: text}}})
+
+			files, _, err := Generate(set, Options{Package: "wire"})
+			if err != nil {
+				t.Fatal(err)
+			}
+
+			var source strings.Builder
+			for _, f := range files {
+				source.Write(f.Content)
+			}
+			if got := strings.Contains(source.String(), corrected); got != test.want {
+				t.Errorf("the code contains %q: %v, want %v", corrected, got, test.want)
+			}
+		})
+	}
+}
+
 func TestBuiltInSchemasStateEveryCorrection(t *testing.T) {
 	_, set, err := generated.Load("embedded:kafka", model.Options{})
 	if err != nil {

@@ -24,6 +24,7 @@ var (
 	oneInt8       = Shape{Type: "int8", Default: "1"}
 	minusOneInt8  = Shape{Type: "int8", Default: "-1"}
 	minusOneInt64 = Shape{Type: "int64", Default: "-1"}
+	zeroUUID      = Shape{Type: "uuid", Default: "00000000000000000000000000000000"}
 
 	nullStrings  = Shape{Type: "[]string", Nullable: true, Default: Null}
 	nullStructs  = Shape{Type: "[]struct", Nullable: true, Default: Null}
@@ -32,6 +33,22 @@ var (
 
 // Corrections lists the notes for schemas that are not built in.
 var Corrections = []Correction{
+	{
+		Note: "If any topic has an ID, Kafka 4.4 silently ignores those that have only a name.",
+		Fields: []CorrectedField{{
+			Path:   "MetadataRequest.Topics.TopicId",
+			Shape:  zeroUUID,
+			Stated: []string{"silently ignores those that have only a name"},
+		}},
+	},
+	{
+		Note: "Kafka 4.4 sends 0 even if the partition has no leader, unlike in Metadata, so check LeaderId too.",
+		Fields: []CorrectedField{{
+			Path:   "DescribeTopicPartitionsResponse.Topics.Partitions.ErrorCode",
+			Shape:  zeroInt16,
+			Stated: []string{"sends 0 even if the partition has no leader, unlike in Metadata"},
+		}},
+	},
 	{
 		Note: "Kafka 4.4 returns the whole batch that contains this offset, so skip the earlier records.",
 		Fields: []CorrectedField{{
@@ -74,6 +91,22 @@ var Corrections = []Correction{
 		}},
 	},
 	{
+		Note: "Kafka 4.4 rejects the default, an empty string. Send the cluster's ID, or null to skip the check.",
+		Fields: []CorrectedField{{
+			Path:   "AddRaftVoterRequest.ClusterId",
+			Shape:  emptyNullableString,
+			Stated: []string{"null skips the check. The default, an empty string, is rejected"},
+		}, {
+			Path:   "RemoveRaftVoterRequest.ClusterId",
+			Shape:  emptyNullableString,
+			Stated: []string{"null skips the check. The default, an empty string, is rejected"},
+		}, {
+			Path:   "UpdateRaftVoterRequest.ClusterId",
+			Shape:  emptyNullableString,
+			Stated: []string{"null skips the check. The default, an empty string, is rejected"},
+		}},
+	},
+	{
 		Note: "In Kafka 4.4, a static member must send it whenever MemberEpoch is 0 or -2, even if it is unchanged.",
 		Fields: []CorrectedField{{
 			Path:   "ConsumerGroupHeartbeatRequest.InstanceId",
@@ -88,6 +121,10 @@ var Corrections = []Correction{
 	{
 		Note: "Kafka 4.4 requires it whenever MemberEpoch is 0, even if it is unchanged.",
 		Fields: []CorrectedField{{
+			Path:   "ConsumerGroupHeartbeatRequest.RebalanceTimeoutMs",
+			Shape:  minusOneInt32,
+			Stated: []string{"not allowed on joining"},
+		}, {
 			Path:   "StreamsGroupHeartbeatRequest.RebalanceTimeoutMs",
 			Shape:  minusOneInt32,
 			Stated: []string{"required whenever MemberEpoch is 0"},
@@ -151,11 +188,12 @@ var Corrections = []Correction{
 		}},
 	},
 	{
-		Note: "In Kafka 4.4, null does not confirm a revocation, so send the list after one, even if it is unchanged.",
+		Note: "In Kafka 4.4, a joining member must send an empty list, not null. Null does not confirm a " +
+			"revocation either, so send the list after one, even if it is unchanged.",
 		Fields: []CorrectedField{{
 			Path:   "ConsumerGroupHeartbeatRequest.TopicPartitions",
 			Shape:  nullStructs,
-			Stated: []string{"Null does not confirm a revocation"},
+			Stated: []string{"On joining, it must be an empty list, not null", "Null does not confirm a revocation"},
 		}},
 	},
 	{
@@ -295,8 +333,20 @@ var Corrections = []Correction{
 		}},
 	},
 	{
+		Note: "Kafka 4.4 leaves it empty if any update fails, so check the top-level ErrorCode.",
+		Fields: []CorrectedField{{
+			Path:   "UpdateFeaturesResponse.Results",
+			Shape:  emptyStructs,
+			Stated: []string{"leaves this empty if they fail"},
+		}},
+	},
+	{
 		Note: "Kafka 4.4 sends the text NONE on success, so check ErrorCode instead.",
 		Fields: []CorrectedField{{
+			Path:   "FindCoordinatorResponse.ErrorMessage",
+			Shape:  emptyNullableString,
+			Stated: []string{"sends the text NONE on success"},
+		}, {
 			Path:   "UpdateFeaturesResponse.Results.ErrorMessage",
 			Shape:  emptyNullableString,
 			Stated: []string{"sends the text NONE on success"},
@@ -305,6 +355,10 @@ var Corrections = []Correction{
 	{
 		Note: "Kafka 4.4 sends an empty string on success, so check ErrorCode instead.",
 		Fields: []CorrectedField{{
+			Path:   "FindCoordinatorResponse.Coordinators.ErrorMessage",
+			Shape:  emptyNullableString,
+			Stated: []string{"null or empty when there is none"},
+		}, {
 			Path:   "SaslAuthenticateResponse.ErrorMessage",
 			Shape:  emptyNullableString,
 			Stated: []string{"null or empty when there is none"},

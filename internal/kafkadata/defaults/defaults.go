@@ -49,10 +49,10 @@ type Field struct {
 type Shape struct {
 	Type     string // as in schemas, but "[]struct" for any array of structs
 	Nullable bool   // the row holds only if the field can be null
-	Default  string // a number, a boolean, or one of the constants below
+	Default  string // a number, a boolean, a UUID in hex, or one of the constants below
 }
 
-// The defaults that are neither numbers nor booleans.
+// The defaults that are empty or null.
 const (
 	EmptyString = `""`
 	EmptyArray  = "empty"
