@@ -16,76 +16,79 @@ import (
 const (
 	minPart   = 2 << 10 // bytes on average; smaller parts are cheaper to copy
 	maxParts  = 64      // of one writev; package net keeps 16 bytes for each until the connection closes
-	maxPooled = 1 << 20 // bytes of a response, without its large bytes fields
 	maxReused = 8 << 20 // a busy connection must not keep the copy of one huge response
 )
 
-var vectors = sync.Pool{New: func() any { return new(kwire.Vector) }}
-
-// A reply holds the frame of a response between encode and send. The zero value puts each
-// frame in a new slice, which the caller of Answer or a fake connection may keep.
+// A reply is the frame of a response, either whole or in parts. The zero value is no response.
 type reply struct {
-	reusesMemory bool
-	mayAlias     bool                 // the response stays unchanged until send returns
-	lastCopy     weak.Pointer[[]byte] // weak, so that an idle connection keeps nothing
-
-	whole  []byte   // nil if the frame is to be sent in parts, or there is none
-	parts  [][]byte // alias vector and the large bytes fields of the response
-	size   int      // of parts
-	vector *kwire.Vector
+	whole  []byte
+	parts  [][]byte      // alias vector and the large bytes fields of the response
+	vector *kwire.Vector // if not nil, the reply owns it until send returns
 }
 
-func newReply(conn net.Conn) reply {
-	_, isTCP := conn.(*net.TCPConn)
-	_, isTLS := conn.(*tls.Conn)
-	return reply{reusesMemory: isTCP || isTLS, mayAlias: isTCP && !raceDetector}
+// newReply encodes a response for c, which may be nil. The reply is valid until the next one for c.
+func newReply(c *serverConn, correlationID int32, resp kwire.Message, version int16) (reply, error) {
+	if c == nil || !isTCPOrTLS(c.conn) { // the caller of Answer or a fake connection may keep the frame
+		whole, err := kafka.AppendResponse(nil, correlationID, resp, version)
+		return reply{whole: whole}, err
+	}
+
+	vector := vectors.Get().(*kwire.Vector)
+	parts, err := kafka.ResponseBuffers(vector, correlationID, resp, version)
+	if err != nil {
+		releaseVector(vector)
+		return reply{}, err
+	}
+
+	switch size := vector.State().Len(); {
+	case len(parts) == 1: // there is no large field
+		return reply{whole: parts[0], vector: vector}, nil
+	case c.maySendParts() && size/len(parts) >= minPart:
+		return reply{parts: parts, vector: vector}, nil
+	default:
+		defer releaseVector(vector)
+		return reply{whole: c.join(parts, size)}, nil
+	}
 }
 
-func (r *reply) encode(correlationID int32, resp kwire.Message, version int16) (err error) {
-	if !r.reusesMemory {
-		r.whole, err = kafka.AppendResponse(nil, correlationID, resp, version)
-		return err
+func isTCPOrTLS(conn net.Conn) bool {
+	switch conn.(type) {
+	case *net.TCPConn, *tls.Conn:
+		return true
 	}
-
-	if r.vector == nil {
-		r.vector = vectors.Get().(*kwire.Vector)
-	}
-	if r.parts, err = kafka.ResponseBuffers(r.vector, correlationID, resp, version); err != nil {
-		return err
-	}
-	for _, part := range r.parts {
-		r.size += len(part)
-	}
-
-	if len(r.parts) == 1 {
-		r.whole = r.parts[0]
-	} else if !r.mayAlias || r.size/len(r.parts) < minPart {
-		r.whole = r.join()
-	}
-	return nil
+	return false
 }
 
-// join copies the parts, if possible into the memory of the last copy.
-func (r *reply) join() []byte {
-	last := r.lastCopy.Value()
-	if last == nil || cap(*last) < r.size || cap(*last) > maxReused {
-		whole := bytes.Join(r.parts, nil)
-		r.lastCopy = weak.Make(&whole)
+// maySendParts reports whether c may send a handler's data without a copy. TLS would write each
+// part separately. Lock is released before the write, or one slow client would block all others.
+func (c *serverConn) maySendParts() bool {
+	_, isTCP := c.conn.(*net.TCPConn)
+	return isTCP && c.server.Lock == nil && !raceDetector
+}
+
+// join copies parts of the given total size, if possible into the memory of the last copy.
+func (c *serverConn) join(parts [][]byte, size int) []byte {
+	last := c.lastCopy.Value()
+	if last == nil || cap(*last) < size || cap(*last) > maxReused {
+		whole := bytes.Join(parts, nil)
+		c.lastCopy = weak.Make(&whole)
 		return whole
 	}
 
 	whole := (*last)[:0]
-	for _, part := range r.parts {
+	for _, part := range parts {
 		whole = append(whole, part...)
 	}
 	return whole
 }
 
-func (r *reply) isEmpty() bool { return r.whole == nil && r.parts == nil }
+func (r reply) isEmpty() bool { return r.whole == nil && r.parts == nil }
 
-// send writes the frame and empties r.
-func (r *reply) send(conn net.Conn) error {
-	defer r.reset()
+// send writes the frame. Call it only once, because another connection may then get the vector.
+func (r reply) send(conn net.Conn) error {
+	if r.vector != nil {
+		defer releaseVector(r.vector)
+	}
 	if r.whole != nil {
 		_, err := conn.Write(r.whole)
 		return err
@@ -110,10 +113,11 @@ func asWriteError(err error) error {
 	return err
 }
 
-func (r *reply) reset() {
-	clear(r.parts) // or the pool would keep the handler's data alive
-	if r.vector != nil && r.size-r.vector.Len() <= maxPooled {
-		vectors.Put(r.vector)
+// vectors is the only memory for responses that connections share.
+var vectors = sync.Pool{New: func() any { return new(kwire.Vector) }}
+
+func releaseVector(v *kwire.Vector) {
+	if isSmall := v.State().Reset(); isSmall {
+		vectors.Put(v)
 	}
-	r.whole, r.parts, r.size, r.vector = nil, nil, 0, nil
 }
