@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"io"
 	"runtime"
+	"runtime/debug"
 	"strings"
 	"testing"
 	"weak"
@@ -21,6 +22,37 @@ func TestFramesOfChangingSizesArriveIntact(t *testing.T) {
 	for i, size := range []int{0, 100_000, 1, readAhead, 2 << 20, 20_000, maxReused + 1, 5} {
 		padding := strings.Repeat(string(rune('a'+i)), size)
 		l.forwards(dialog{vendor[0] + padding, vendor[1] + padding})
+	}
+}
+
+func TestConnectionsDoNotShareFrames(t *testing.T) {
+	p := new(Proxy)
+	t.Cleanup(p.Close)
+
+	for _, letter := range strings.Split("abcdefgh", "") {
+		t.Run(letter, func(t *testing.T) {
+			t.Parallel()
+			l := connect(t, p)
+			for _, size := range []int{200_000, 10, 30_000, 300_000, 2000} {
+				padding := strings.Repeat(letter, size)
+				l.forwards(dialog{vendor[0] + padding, vendor[1] + padding})
+			}
+		})
+	}
+}
+
+func TestFrameReusesThePreviousOne(t *testing.T) {
+	defer debug.SetGCPercent(debug.SetGCPercent(-1)) // a collection would take the memory
+	frames := newFrameReader(strings.NewReader("\x00\x00\x00\x03one" + "\x00\x00\x00\x03two"))
+	first, err := frames.next()
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	_, err = frames.next()
+
+	if err != nil || string(first) != "two" {
+		t.Errorf("the first frame's memory has %q, %v, want the second frame", first, err)
 	}
 }
 
@@ -92,7 +124,8 @@ func TestLogPrecedesForwarding(t *testing.T) {
 	}
 
 	for want := 1; want <= 10; want++ {
-		if l.forwards(dialog{">" + string(frame[4:])}); logged != want {
+		l.forwards(dialog{">" + string(frame[4:])})
+		if logged != want {
 			t.Fatalf("%d messages are logged, want %d", logged, want)
 		}
 	}
