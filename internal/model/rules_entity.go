@@ -4,6 +4,7 @@ package model
 
 import (
 	"fmt"
+	"go/token"
 	"slices"
 	"strings"
 
@@ -20,7 +21,8 @@ func checkEntityWord(c *checker, f *fieldSpec) {
 	}
 
 	known := sortedKeys(entityKinds)
-	escapesProxy := f.typ.kind == String && mayBelongToTenant(e.value)
+	mayHoldName := f.typ.kind == String || f.typ.kind == Bytes || f.typ.kind == StructKind
+	escapesProxy := mayHoldName && mayBelongToTenant(e.value)
 	if isTypo(e.value, known) || escapesProxy || c.options.Accept.Level == AcceptNone {
 		reportUnknownWord(c, &f.objectSpec, "entityType", e, known)
 		return
@@ -46,11 +48,12 @@ func mayBelongToTenant(entity string) bool {
 
 // isTypo reports whether word is not a name, or is a misspelling or a part of a known word,
 // in any case. "topic_name", "TopicNames" and "topic" are typos, but "topicId" is not.
+// A Go keyword is not a name, because the generated metadata omits it.
 func isTypo(word string, known []string) bool {
 	resembles := func(k string) bool {
 		return strings.Contains(fold(k), fold(word)) || Nearest(fold(word), []string{fold(k)}) != ""
 	}
-	return !isName(word) || slices.ContainsFunc(known, resembles)
+	return !isName(word) || token.IsKeyword(word) || resembles("unknown") || slices.ContainsFunc(known, resembles)
 }
 
 // rejectNewEntities turns the warnings about new entity types into errors, unless a accepts their rule.

@@ -217,9 +217,9 @@ func TestIsTypo(t *testing.T) {
 		words []string
 		want  bool
 	}{
-		{"misspelled", []string{"topicname", "TopicNames", "GROUPIDS", "transactionId", "borkerId"}, true},
+		{"misspelled", []string{"topicname", "TopicNames", "GROUPIDS", "transactionId", "borkerId", "Unknown", "unkown"}, true},
 		{"shortened", []string{"topic", "Group", "transaction", "name"}, true},
-		{"malformed", []string{"", "topic_name", "lamp id", "lamp\nId"}, true},
+		{"malformed", []string{"", "topic_name", "lamp id", "lamp\nId", "range"}, true},
 		{"new", []string{"mirrorName", "streamId", "nodeId", "topicId", "producerEpoch", "shareGroupId"}, false},
 	}
 	for _, test := range tests {
