@@ -31,9 +31,9 @@ var changingShapes = []fetchShape{
 	{1, 200_000},
 	{1, 0},
 	{1, 505}, // with the client's number, on either side of the smallest field that is not copied
-	{31, 5000},
+	{32, 5000},
 	{0, 0},
-	{32, 5000}, // one part too many for a writev
+	{33, 5000}, // too many parts for one net.Buffers
 	{100, 600},
 	{70, 4500},
 	{100, 400},

@@ -15,7 +15,7 @@ import (
 
 const (
 	minPart   = 2 << 10 // bytes on average; smaller parts are cheaper to copy
-	maxParts  = 64      // of one writev; package net keeps 16 bytes for each until the connection closes
+	maxParts  = 64      // of one net.Buffers; package net keeps 16 bytes for each until the connection closes
 	maxReused = 8 << 20 // a busy connection must not keep the copy of one huge response
 )
 
@@ -93,11 +93,35 @@ func (r reply) send(conn net.Conn) error {
 		_, err := conn.Write(r.whole)
 		return err
 	}
+	return asWriteError(writeParts(conn.(*net.TCPConn), r.parts))
+}
 
-	for parts := range slices.Chunk(net.Buffers(r.parts), maxParts) {
-		if _, err := parts.WriteTo(conn); err != nil {
-			return asWriteError(err)
+// writeParts writes and consumes parts.
+func writeParts(conn *net.TCPConn, parts net.Buffers) error {
+	if len(parts) > maxParts { // several writes can cost as much as a copy
+		written, err := tryWritev(conn, parts)
+		if err != nil {
+			return err
 		}
+		parts = skipBytes(parts, written)
+	}
+
+	for chunk := range slices.Chunk(parts, maxParts) {
+		if _, err := chunk.WriteTo(conn); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// skipBytes removes the first n bytes from parts.
+func skipBytes(parts [][]byte, n int) [][]byte {
+	for i, part := range parts {
+		if n < len(part) {
+			parts[i] = part[n:]
+			return parts[i:]
+		}
+		n -= len(part)
 	}
 	return nil
 }
