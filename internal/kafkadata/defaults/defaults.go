@@ -2,7 +2,7 @@
 // what happens and what to set instead. The schemas do not say this.
 //
 // The [Table] has three readers: the generator, which adds a note to the comment of each
-// field, the rule "unset" of kgen vet, and a test that writes the table in docs/messages.md.
+// field, the rule "unset" of kgen vet, and a test that writes the table in docs/defaults.md.
 // The tests in conformance/defaults check each field against a broker.
 //
 // The generator also adds [Corrections] to the descriptions in Kafka's own schemas.
@@ -59,7 +59,7 @@ const (
 	Null        = "null"
 )
 
-// Manual holds the cells of a row in docs/messages.md, in Markdown.
+// Manual holds the cells of a row in docs/defaults.md, in Markdown.
 type Manual struct {
 	In, Value, Effect, SetTo string
 }

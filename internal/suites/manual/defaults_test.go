@@ -12,12 +12,12 @@ import (
 	"github.com/kgen-go/kgen/internal/kafkadata/defaults"
 )
 
-var update = flag.Bool("update", false, "rewrite the table of harmful defaults in docs/messages.md")
+var update = flag.Bool("update", false, "rewrite the table of harmful defaults in docs/defaults.md")
 
 const defaultsHeading = "| in | value | effect | set it to | vet |\n"
 
 func TestHarmfulDefaults(t *testing.T) {
-	const path = docs + "messages.md"
+	const path = docs + "defaults.md"
 	before, rest, found := strings.Cut(readPage(t, path), defaultsHeading)
 	if !found {
 		t.Fatalf("%s has no table with the heading %s", path, defaultsHeading)
