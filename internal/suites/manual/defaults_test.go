@@ -18,15 +18,14 @@ const defaultsHeading = "| in | value | effect | set it to | vet |\n"
 
 func TestHarmfulDefaults(t *testing.T) {
 	const path = docs + "defaults.md"
-	before, rest, found := strings.Cut(readPage(t, path), defaultsHeading)
+	before, got, found := strings.Cut(readPage(t, path), defaultsHeading)
 	if !found {
 		t.Fatalf("%s has no table with the heading %s", path, defaultsHeading)
 	}
-	got, after, _ := strings.Cut(rest, "\n\n")
-	want := defaultsRows()
+	want := defaultsRows() + "\n" // the table ends the page
 
 	if *update {
-		if err := os.WriteFile(path, []byte(before+defaultsHeading+want+"\n\n"+after), 0o644); err != nil {
+		if err := os.WriteFile(path, []byte(before+defaultsHeading+want), 0o644); err != nil {
 			t.Fatal(err)
 		}
 		return
