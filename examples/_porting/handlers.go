@@ -15,28 +15,35 @@ const nodeID = 1
 
 // respond returns the response frame for a request. An error closes the connection.
 func (b *broker) respond(frame []byte, self *net.TCPAddr) ([]byte, error) {
+	header, resp, err := b.handle(frame, self)
+	if err != nil || resp == nil {
+		return nil, err
+	}
+	return kafka.AppendResponse(nil, header.CorrelationId, resp, header.RequestApiVersion)
+}
+
+func (b *broker) handle(frame []byte, self *net.TCPAddr) (*kafka.RequestHeader, kwire.Message, error) {
 	header, req, err := kafka.DecodeRequestWith(frame, kwire.Lenient)
 	if _, negotiating := req.(*kafka.ApiVersionsRequest); negotiating && errors.Is(err, kwire.ErrUnsupportedVersion) {
 		resp := apiVersions() // the client is newer, and will retry with a version that we list
 		resp.ErrorCode = kerror.UnsupportedVersion
-		return kafka.AppendResponse(nil, header.CorrelationId, resp, 0)
+		header.RequestApiVersion = 0 // which any client can read
+		return header, resp, nil
 	}
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 
-	var resp kwire.Message
 	switch req := req.(type) {
 	case *kafka.ApiVersionsRequest:
-		resp = apiVersions()
+		return header, apiVersions(), nil
 	case *kafka.MetadataRequest:
-		resp = b.metadata(req, header.RequestApiVersion, self)
+		return header, b.metadata(req, header.RequestApiVersion, self), nil
 	case *kafka.FindCoordinatorRequest:
-		resp = findCoordinator(req, self)
+		return header, findCoordinator(req, self), nil
 	default:
-		return nil, fmt.Errorf("no handler for %s", req.Info().Name)
+		return nil, nil, fmt.Errorf("no handler for %s", req.Info().Name)
 	}
-	return kafka.AppendResponse(nil, header.CorrelationId, resp, header.RequestApiVersion)
 }
 
 // apiVersions advertises every API in the generated package.
