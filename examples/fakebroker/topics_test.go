@@ -100,8 +100,7 @@ func TestAddTopicKeepsExistingTopic(t *testing.T) {
 
 // A search of the list would make it quadratic to add or describe many topics.
 func TestAddAndLookupDoNotVisitOtherTopics(t *testing.T) {
-	b := NewUnstarted()
-	b.topics = []*topic{nil} // a visit panics
+	b := &Broker{topics: []*topic{nil}} // a visit panics
 
 	b.AddTopic("orders", 1)
 
