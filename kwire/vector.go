@@ -13,5 +13,5 @@ type Vector struct {
 // Len returns the total length of the fields that were not copied.
 func (v *Vector) Len() int { return v.state.ReferencedBytes() }
 
-// State is only for package codec.
+// State is only for kgen's own packages.
 func (v *Vector) State() *vector.State { return &v.state }
