@@ -130,6 +130,7 @@ var unknownKeys = map[string]struct{ input, want string }{
 	"large value": {`{"new": [{"port": 2}, "]\""], "port": 1}`, `Batch: unknown key "new"`},
 	"repeated":    {`{"new": 1, "new": 2, "port": 1}`, `Batch: unknown key "new"`},
 	"empty":       {`{"": 2, "port": 1}`, `Batch: unknown key ""`},
+	"long":        {`{"` + strings.Repeat("x", 65) + `": 2, "port": 1}`, `Batch: unknown key "` + strings.Repeat("x", 64) + `"`},
 	"hyphen":      {`{"timeout-ms": 2, "port": 1}`, `Batch: unknown key "timeout-ms"`},
 	"Kelvin sign": {`{"\u212aind": "", "port": 1}`, "Batch: unknown key \"\u212aind\""},
 }

@@ -43,6 +43,13 @@ func TestMarshal(t *testing.T) {
 	}
 }
 
+// A struct that embeds a message would inherit the method, and lose its own fields.
+func TestMessageHasNoMarshalJSON(t *testing.T) {
+	if _, has := any(snake.NewBatch()).(json.Marshaler); has {
+		t.Error("Batch implements json.Marshaler")
+	}
+}
+
 func TestMarshalRejectsNumbersThatJSONLacks(t *testing.T) {
 	for _, weight := range []float64{math.NaN(), math.Inf(1), math.Inf(-1)} {
 		_, err := json.Marshal(batch{Weight: weight})

@@ -2941,9 +2941,9 @@ func (w *jsonWalker) readStruct(v reflect.Value) error {
 			w.in.value()
 			continue
 		case !isKnown:
-			return fmt.Errorf("unknown key %q", key)
+			return fmt.Errorf("unknown key %.64q", key)
 		case seen[i]:
-			return fmt.Errorf("duplicate key %q", key)
+			return fmt.Errorf("duplicate key %.64q", key)
 		}
 		seen[i] = true
 
