@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"reflect"
 	"strconv"
 	"strings"
@@ -41,7 +42,6 @@ func TestMemoryOfValidJSON(t *testing.T) {
 		"numbers":         {new(snake.Batch), text(`{"job_ids":[`, "0,", `0]}`)},
 		"strings":         {new(snake.Batch), text(`{"hosts":[`, `"",`, `""]}`)},
 		"bytes":           {new(snake.Batch), text(`{"chunks":[`, `"",`, `""]}`)},
-		"unknown tags":    {new(snake.Batch), manyJSONTags},
 	} {
 		t.Run(name, func(t *testing.T) {
 			input := test.input(t)
@@ -57,9 +57,9 @@ func TestMemoryOfValidJSON(t *testing.T) {
 	}
 }
 
-func manyJSONTags(testing.TB) []byte {
+func shuffledJSONTags(testing.TB) []byte {
 	input := []byte(`{"unknown_tags":"`)
-	for number := range 10_000 {
+	for _, number := range rand.New(rand.NewPCG(1, 2)).Perm(40_000) {
 		input = fmt.Appendf(input, "%d= ", number)
 	}
 	return append(input, `"}`...)
