@@ -71,3 +71,26 @@ func Example_v3LosesNull() {
 	// unknowntags: ""
 	// <nil>
 }
+
+func Example_emptyDocumentChangesNothing() {
+	req := wire.NewFetchRequest()
+	req.MinBytes = 7
+
+	err := yaml.UnmarshalStrict([]byte("# min_bytes: 1"), req)
+
+	fmt.Println(err, req.MinBytes)
+	// Output: <nil> 7
+}
+
+func Example_onlyStrictChecksTheEnvelopeAndDuplicates() {
+	for _, text := range []string{"dryRun: true", "request: {min_bytes: 1, min_bytes: 2}"} {
+		var job struct {
+			DryRun  bool `json:"dry_run"`
+			Request *wire.FetchRequest
+		}
+		fmt.Println(yaml.Unmarshal([]byte(text), &job) == nil, yaml.UnmarshalStrict([]byte(text), &job) == nil)
+	}
+	// Output:
+	// true false
+	// true false
+}
