@@ -1,4 +1,4 @@
-// Package phrase formats counts and lists for diagnostics and reports.
+// Package phrase formats pieces of English, such as counts and lists, for diagnostics, reports and comments.
 package phrase
 
 import (
@@ -12,6 +12,15 @@ func Count[N int | int64](n N, noun string) string {
 		noun += "s"
 	}
 	return strconv.FormatInt(int64(n), 10) + " " + noun
+}
+
+// Article returns the indefinite article for a name that starts with an upper-case letter.
+// It goes by the letter and not by its sound, so it returns "an" for "UpdateRequest" and "User".
+func Article(name string) string {
+	if strings.ContainsRune("AEIOU", rune(name[0])) {
+		return "an"
+	}
+	return "a"
 }
 
 // And joins items as in "a, b and c".
