@@ -6,6 +6,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"golang.org/x/tools/txtar"
+
+	"github.com/kgen-go/kgen/internal/testing/modeltest"
 )
 
 // An override can print its data with {{json .}}, so every key, its position and its value are
@@ -27,7 +29,7 @@ func TestTemplateDataAsJSON(t *testing.T) {
 {{end}}`
 
 	opts := Options{Package: "wire", Overrides: map[string]string{"json.tmpl": override}}
-	files, diagnostics, err := Generate(buildSet(t, archive), opts)
+	files, diagnostics, err := Generate(modeltest.Set(t, archive), opts)
 	if err != nil || len(diagnostics) > 0 {
 		t.Fatal(err, diagnostics)
 	}

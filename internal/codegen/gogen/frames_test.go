@@ -9,6 +9,7 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/testing/modeltest"
 )
 
 // frameSchemas is a format string for the valid versions of both headers.
@@ -189,7 +190,7 @@ func TestSplitRequestForEachKindOfHeader(t *testing.T) {
 
 func registryOf(t *testing.T, archive *txtar.Archive) string {
 	t.Helper()
-	for _, f := range generate(t, buildSet(t, archive), BothSides) {
+	for _, f := range generate(t, modeltest.Set(t, archive), BothSides) {
 		if f.Name == "registry.go" {
 			return string(f.Content)
 		}

@@ -25,3 +25,11 @@ func TestLists(t *testing.T) {
 		t.Errorf("And(%q) = %q, want %q", words, got, want)
 	}
 }
+
+func TestArticle(t *testing.T) {
+	for name, want := range map[string]string{"FetchResponse": "a", "OffsetFetchResponse": "an"} {
+		if got := phrase.Article(name); got != want {
+			t.Errorf("Article(%q) = %q, want %q", name, got, want)
+		}
+	}
+}

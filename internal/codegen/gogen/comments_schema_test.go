@@ -17,6 +17,7 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"github.com/kgen-go/kgen/internal/codegen/gogen/godoc"
+	"github.com/kgen-go/kgen/internal/testing/modeltest"
 	"github.com/kgen-go/kgen/internal/testing/randomschema"
 )
 
@@ -73,7 +74,7 @@ func TestRandomCommentsArriveWhole(t *testing.T) {
 			}
 		}
 
-		files := generate(t, buildSet(t, &txtar.Archive{Files: []txtar.File{{Name: "Job.json", Data: []byte(text)}}}), "")
+		files := generate(t, modeltest.Set(t, &txtar.Archive{Files: []txtar.File{{Name: "Job.json", Data: []byte(text)}}}), "")
 		file := files[slices.IndexFunc(files, func(f File) bool { return f.Name == "job.go" })]
 
 		checkShown(t, file)
@@ -109,7 +110,7 @@ func TestTextAboveBraceIsInert(t *testing.T) {
 // export Job
 { "type": "data", "name": "Job", "validVersions": "0", "flexibleVersions": "none", "fields": [] }`
 
-	files := generate(t, buildSet(t, &txtar.Archive{Files: []txtar.File{{Name: "Job.json", Data: []byte(text)}}}), "")
+	files := generate(t, modeltest.Set(t, &txtar.Archive{Files: []txtar.File{{Name: "Job.json", Data: []byte(text)}}}), "")
 	file := files[slices.IndexFunc(files, func(f File) bool { return f.Name == "job.go" })]
 
 	checkUntouchedByTools(t, file)
