@@ -20,8 +20,15 @@ var VetCommand = base.Command{
 	Usage: "vet [flags] [PACKAGES]",
 	Short: "report likely bugs in code that uses generated packages",
 	Long: `Vet reports Go code that compiles but is likely to send the wrong message or fail
-at run time. It knows the version of a message if you pass a constant or
-Info().HighestStable(). The rules are:
+at run time. Its rules use these terms:
+
+  - A known version is a protocol version that your code passes to a method such as
+    Encode, either as a constant or as the message's Info().HighestStable().
+  - kwire.Add appends an element to a slice and returns a pointer to the element. That
+    pointer is outdated once the slice grows again.
+  - Err is the method that converts a Kafka error code, a kerror.Code, to an error.
+
+The rules are:
 
 ` + describeRules() + `
 See docs/vet.md for an example of each rule, and for the bugs that vet can miss.
@@ -67,7 +74,7 @@ type options struct {
 
 func (opts *options) AddFlags(flags *flag.FlagSet) {
 	flags.BoolVar(&opts.fix, "fix", false,
-		"add missing defaults to struct literals, and read tagged structs through their getters")
+		"add missing defaults to struct literals, and read tagged structs through their Get methods, which are safe if the struct is nil")
 	flags.BoolVar(&opts.tests, "tests", false, "also check test files")
 	base.ChoiceFlag(flags, &opts.format, "format", base.FormatText,
 		"print diagnostics as text, JSON lines, GitHub Actions annotations or SARIF",
