@@ -21,8 +21,10 @@ func TestLists(t *testing.T) {
 			t.Errorf("Or(%q) = %q, want %q", words[:n], got, want)
 		}
 	}
-	if got, want := phrase.And(words), "a, b and c"; got != want {
-		t.Errorf("And(%q) = %q, want %q", words, got, want)
+	for n, want := range []string{"", "a", "a and b", "a, b and c"} {
+		if got := phrase.And(words[:n]); got != want {
+			t.Errorf("And(%q) = %q, want %q", words[:n], got, want)
+		}
 	}
 }
 
