@@ -28,9 +28,9 @@ const UnknownTagsKey = "_unknownTaggedFields"
 //   - Tagged fields are omitted if they have their default.
 //   - Invalid UTF-8 in a string is replaced with U+FFFD, as in Java.
 //
-// There are two additions, so that nothing is lost. Records are base64, where
-// Kafka writes an empty string, and unknown tagged fields are written with the
-// key [UnknownTagsKey].
+// AppendJSON departs from those converters in two ways, so that nothing is lost. It
+// writes fields of type records as base64, where Kafka writes an empty string. It
+// also writes unknown tagged fields, under the key [UnknownTagsKey].
 //
 // Passwords and other secrets are included. To omit them, use [Log].
 //
