@@ -7,8 +7,10 @@ const (
 	// AliasStrings makes strings alias the input instead of copying
 	// them. Do not change the input while any of the strings is in use.
 	//
-	// A later call without this flag never keeps a string that aliases its own input,
-	// but it keeps an equal string that aliases other memory, even in the same buffer.
+	// If you later decode into the same message without this flag, Decode can keep a
+	// string whose value is unchanged, unless that string overlaps the new input. A
+	// string that is kept still aliases the earlier input. To prevent that, call
+	// SetDefaults before you decode.
 	AliasStrings DecodeFlags = 1 << iota
 	// Lenient accepts everything that Kafka's own classes accept:
 	//

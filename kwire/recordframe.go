@@ -16,9 +16,10 @@ import (
 // used any other version since the early access releases of KRaft.
 const metadataFrame = 1
 
-// AppendMetadataRecord appends the value of a metadata record to dst. It
-// consists of the version of the frame, the type and version of the message,
-// and the message. After an error it returns dst unchanged.
+// AppendMetadataRecord appends the value of a metadata record to dst. The value
+// consists of three varints followed by m. The varints are the version of this
+// format, which is always 1, the record type, and the version of m. After an error it
+// returns dst unchanged.
 func AppendMetadataRecord(dst []byte, m Message, version int16) ([]byte, error) {
 	if err := CheckKind(m, KindMetadata); err != nil {
 		return dst, err
@@ -33,10 +34,12 @@ func AppendMetadataRecord(dst []byte, m Message, version int16) ([]byte, error) 
 // DecodeMetadataRecord decodes the value of a metadata record, and returns the
 // message with its version. Bytes fields of the message alias src.
 //
-// It calls newRecord with the type of the message, to create it. Generated
-// packages have a function for this, NewMetadataRecord, which returns
-// [ErrUnknownKey] for unknown types. If the version of the frame is unknown,
-// the error is [ErrUnsupportedVersion].
+// To create the message, it calls newRecord with the record type. Pass the
+// NewMetadataRecord function of a generated package, which returns [ErrUnknownKey]
+// for unknown types.
+//
+// See [AppendMetadataRecord] for the format of src. If src has an unknown version of
+// that format, the error is [ErrUnsupportedVersion].
 func DecodeMetadataRecord(
 	newRecord func(key int16) (Message, error),
 	src []byte,
@@ -98,9 +101,9 @@ func frameNumber(src []byte, i int, name string, flags DecodeFlags) (v int16, ne
 	return int16(n), i + width, nil
 }
 
-// AppendRecordKey appends the key of a coordinator record to dst. It consists
-// of the type of the record and the message, which always has version 0. After
-// an error it returns dst unchanged.
+// AppendRecordKey appends the key of a coordinator record to dst. The key consists of
+// the record type followed by the message, which always has version 0. After an error
+// it returns dst unchanged.
 func AppendRecordKey(dst []byte, key Message) ([]byte, error) {
 	if err := CheckKind(key, KindCoordinatorKey); err != nil {
 		return dst, err
@@ -111,9 +114,9 @@ func AppendRecordKey(dst []byte, key Message) ([]byte, error) {
 // DecodeRecordKey decodes the key of a coordinator record. Bytes fields of the
 // message alias src.
 //
-// It calls newKey with the type of the record, to create the message. Generated
-// packages have a function for this, NewCoordinatorKey, which returns
-// [ErrUnknownKey] for unknown types.
+// To create the message, it calls newKey with the record type. Pass the
+// NewCoordinatorKey function of a generated package, which returns [ErrUnknownKey]
+// for unknown types.
 func DecodeRecordKey(newKey func(key int16) (Message, error), src []byte, flags DecodeFlags) (Message, error) {
 	if len(src) < 2 {
 		return nil, short(src, 0, 2)
@@ -140,9 +143,12 @@ func AppendRecordValue(dst []byte, value Message, version int16) ([]byte, error)
 // If src is nil, the record is a tombstone, and the result is a nil message
 // with version -1.
 //
-// The parameter key is the type of the record, which is the API key of its
-// decoded key. DecodeRecordValue calls newValue with it, to create the message.
-// Generated packages have a function for this, NewCoordinatorValue.
+// The value does not contain the record type, so you must supply it as the parameter
+// key. If k is the message that [DecodeRecordKey] returned for the same record, pass
+// k.Info().APIKey.
+//
+// To create the message, DecodeRecordValue calls newValue with the record type. Pass
+// the NewCoordinatorValue function of a generated package.
 func DecodeRecordValue(
 	newValue func(key int16) (Message, error),
 	key int16,

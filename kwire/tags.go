@@ -20,7 +20,8 @@ type Tags struct {
 	_ [0]func()
 
 	// This is a pointer to save memory: all structs of flexible messages have
-	// Tags, but most are empty.
+	// Tags, but most are empty. Package codec can still change the list after SetList,
+	// while it decodes the message.
 	list *taglist.List
 }
 
@@ -59,8 +60,9 @@ func (t Tags) All() iter.Seq2[uint32, []byte] {
 // Set adds a field or replaces its content. The number must not be higher than
 // [MaxTag]. Set keeps a reference to data, so do not change it afterwards.
 //
-// Setting n fields takes O(n log n) time in any order. The first call after a
-// change that reads t, such as Get or Encode, takes O(n) time.
+// Setting n fields takes O(n log n) time, in whatever order you set them. After a
+// call of Set, the first operation that reads t, such as Get or Encode, takes O(n)
+// time.
 func (t *Tags) Set(number uint32, data []byte) {
 	if t.list == nil {
 		t.list = taglist.Of(number, data)
@@ -98,8 +100,7 @@ func (t Tags) String() string {
 	return b.String()
 }
 
-// SetList is only for package codec. The list can still change while the
-// message is decoded.
+// SetList is for use by kgen's own packages. Do not call it.
 func (t *Tags) SetList(list *taglist.List) { t.list = list }
 
 func (t Tags) tags() []taglist.Tag {
