@@ -3,6 +3,7 @@ package kframe_test
 import (
 	"bufio"
 	"bytes"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"log"
@@ -186,4 +187,62 @@ func ExampleSelection_Copy() {
 	}
 	fmt.Println(req.(*kafka.ProduceRequest).Acks)
 	// Output: 1
+}
+
+// Rename the topics that a consumer subscribes to. The subscription is a message of
+// its own, embedded in the Metadata field of each protocol in a JoinGroup request.
+func ExampleInside() {
+	type protocol struct {
+		ProtocolType string // of the request
+		Metadata     []byte
+	}
+	subscription := &kafka.ConsumerProtocolSubscription{}
+
+	protocols := kframe.Must(kframe.Fields[protocol](&kafka.JoinGroupRequest{}, "Protocols"))
+	topics := kframe.Must(kframe.Fields[string](subscription, "Topics"))
+	subscribed := kframe.Inside(topics, protocols, func(p *protocol) (*[]byte, kframe.Frame) {
+		if p.ProtocolType != "consumer" || len(p.Metadata) < 2 {
+			return nil, kframe.Frame{} // not a subscription
+		}
+
+		// Two bytes with the version precede the message. Newer versions only append fields.
+		version := min(int16(binary.BigEndian.Uint16(p.Metadata)), subscription.Info().Highest)
+		return &p.Metadata, kframe.Frame{Message: subscription, Version: version, Content: p.Metadata[2:]}
+	})
+
+	frame := kframe.Frame{Message: &kafka.JoinGroupRequest{}, Version: 9, Content: joinGroupRequest()}
+	front, rest, err := subscribed.Replace(nil, frame, func(topic *string) { *topic = "test-" + *topic })
+	if err != nil {
+		log.Fatal(err)
+	}
+
+	frame.Content = append(front, rest...)
+	for topic, err := range subscribed.All(frame) {
+		if err != nil {
+			log.Fatal(err)
+		}
+		fmt.Println(topic)
+	}
+	// Output:
+	// test-orders
+	// test-payments
+}
+
+// joinGroupRequest returns the content of a frame in which a consumer subscribes to two topics.
+func joinGroupRequest() []byte {
+	subscription := kafka.NewConsumerProtocolSubscription()
+	subscription.Topics = []string{"orders", "payments"}
+	metadata, err := kwire.AppendVersioned(nil, subscription, 1)
+	if err != nil {
+		log.Fatal(err)
+	}
+
+	req := kafka.NewJoinGroupRequest()
+	req.ProtocolType = "consumer"
+	req.Protocols = []kafka.JoinGroupRequestProtocol{{Name: "range", Metadata: metadata}}
+	b, err := kafka.AppendRequest(nil, 1, "client", req, 9)
+	if err != nil {
+		log.Fatal(err)
+	}
+	return b[4:]
 }
