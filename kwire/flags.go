@@ -7,10 +7,10 @@ const (
 	// AliasStrings makes strings alias the input instead of copying
 	// them. Do not change the input while any of the strings is in use.
 	//
-	// If you later decode into the same message without this flag, Decode can keep a
-	// string whose value is unchanged, unless that string overlaps the new input. A
-	// string that is kept still aliases the earlier input. To prevent that, call
-	// SetDefaults before you decode.
+	// If you later decode into the same message without this flag, call SetDefaults first.
+	// Otherwise Decode can keep a string whose value is unchanged, and that string still
+	// aliases the earlier input. Decode does replace a string that points into the very
+	// bytes that it is decoding.
 	AliasStrings DecodeFlags = 1 << iota
 	// Lenient accepts everything that Kafka's own classes accept:
 	//
