@@ -2871,12 +2871,14 @@ func readJSON(m any, data []byte, lenient bool) error {
 	}
 
 	w := jsonWalker{
-		in:      jsonCursor{rest: bytes.TrimSpace(data)},
+		in:      jsonCursor{rest: bytes.TrimLeft(data, " \t\r\n")},
 		path:    []byte(v.Type().Name()),
 		lenient: lenient,
 	}
 	if err := w.readStruct(v); err != nil {
-		return fmt.Errorf("%s: %w", w.path, err)
+		withPath := fmt.Errorf("%s: %w", w.path, err)
+		w.locateTypeError(err, data) // afterward, or the text would have the path twice
+		return withPath
 	}
 	return nil
 }
@@ -2887,11 +2889,33 @@ func readJSON(m any, data []byte, lenient bool) error {
 type jsonWalker struct {
 	in      jsonCursor
 	path    []byte // of the current value; an error leaves it unchanged
+	unread  int    // the bytes from the start of the latest value to the end of the input
 	lenient bool   // skip unknown keys
+}
+
+// locateTypeError makes a [json.UnmarshalTypeError] in err refer to data, the whole input.
+// Package json saw only the wrong value. If the path is "MetadataRequest.topics[0].name",
+// Struct becomes "MetadataRequest" and Field becomes "topics.name".
+func (w *jsonWalker) locateTypeError(err error, data []byte) {
+	var typeErr *json.UnmarshalTypeError
+	if !errors.As(err, &typeErr) {
+		return
+	}
+
+	names := strings.Split(string(w.path), ".")
+	for i, name := range names {
+		names[i], _, _ = strings.Cut(name, "[")
+	}
+
+	typeErr.Struct = names[0]
+	typeErr.Field = strings.Join(names[1:], ".")
+	typeErr.Offset += int64(len(data) - w.unread)
 }
 
 // readValue reads a field or an element.
 func (w *jsonWalker) readValue(v reflect.Value) error {
+	w.unread = len(w.in.rest)
+
 	t := v.Type()
 	_, isStruct := v.Addr().Interface().(interface{ UnmarshalJSONLenient([]byte) error })
 	isList := t.Kind() == reflect.Slice && t.Name() == "" && t.Elem().Kind() != reflect.Uint8
