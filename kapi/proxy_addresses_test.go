@@ -39,9 +39,9 @@ func fillAddresses(v reflect.Value) (ports []*int32) {
 	return ports
 }
 
-// Every response field with a host and a port contains the address of a broker,
-// so Addresses must find it. Addresses of controllers have another type for the
-// port.
+// Addresses must find every host with an int32 port in a response. Those are the
+// addresses of brokers, and that of the controller in UpdateRaftVoter. The other
+// addresses, such as those in DescribeQuorum, have a uint16 port.
 func TestAddresses(t *testing.T) {
 	total := 0
 	for key := range kafka.Key(200) {
