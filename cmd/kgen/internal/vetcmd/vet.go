@@ -24,9 +24,6 @@ at run time. Its rules use these terms:
 
   - A known version is a protocol version that your code passes to a method such as
     Encode, either as a constant or as the message's Info().HighestStable().
-  - The receiver of a message is the broker or client that you send it to. A message
-    keeps a default if you leave one of its fields at the default value. For a few
-    fields, Kafka rejects or misinterprets that value; docs/defaults.md lists them.
   - kwire.Add appends an element to a slice and returns a pointer to the element. That
     pointer is outdated once the slice grows again.
   - Err is the method that converts a Kafka error code, a kerror.Code, to an error. Use
@@ -35,6 +32,9 @@ at run time. Its rules use these terms:
 The rules are:
 
 ` + describeRules() + `
+The unset rule reports a field that you must set, because its default does not work with
+the receiver: the broker or client that gets the message. See docs/defaults.md for a list.
+
 See docs/vet.md for an example of each rule, and for the bugs that vet can miss.
 
 Packages are named as for go vet, and default to the current directory. A directory
