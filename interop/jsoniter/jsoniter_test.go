@@ -31,9 +31,12 @@ func TestRoundTrip(t *testing.T) {
 	vectors, err := testvector.All()
 	must(t, err)
 
+	// All versions of a message share one struct, so the vectors of the latest are enough.
 	vectorsOf := map[string][]testvector.Vector{}
 	for _, v := range vectors {
-		vectorsOf[v.Message] = append(vectorsOf[v.Message], v)
+		if v.Version == messages.Schema(v.Message).Valid.High {
+			vectorsOf[v.Message] = append(vectorsOf[v.Message], v)
+		}
 	}
 
 	for _, schema := range schemas {
