@@ -76,6 +76,16 @@ type Broker struct {
 	held  []net.Listener // on addrs, after the process has ended
 }
 
+// Log returns what the broker has printed since it last started, such as the stack trace
+// behind an UNKNOWN_SERVER_ERROR. [Cluster.Stop] removes it.
+func (b *Broker) Log() string {
+	text, err := os.ReadFile(b.log)
+	if err != nil {
+		return err.Error()
+	}
+	return string(text)
+}
+
 // Exit stops the broker and keeps its files.
 func (b *Broker) Exit() {
 	b.exit()
@@ -212,7 +222,7 @@ func start(config func(data string) string, addrs []string, n int) (*Broker, err
 		err = b.ready(n)
 	}
 	if err != nil {
-		text, _ := os.ReadFile(b.log)
+		text := b.Log()
 		b.stop()
 		return nil, fmt.Errorf("starting broker %s: %w\n%s", b.Addr, err, text)
 	}

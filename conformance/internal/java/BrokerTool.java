@@ -5,7 +5,8 @@ import kafka.tools.StorageTool;
 
 /**
  * Formats the log directories and runs a broker until standard input is closed, so that the broker
- * also stops if the test that started it crashes.
+ * also stops if the test that started it crashes. The broker logs its warnings and errors to
+ * standard error.
  *
  * <p>The arguments are the configuration file and the cluster ID.
  */
@@ -14,6 +15,10 @@ public final class BrokerTool {
     static final Class<?> REMOTE_STORAGE = RemoteDirectory.class;
 
     public static void main(String[] args) {
+        // The logger reads these once, so they come before the first use of Kafka's classes.
+        System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "warn");
+        System.setProperty("org.slf4j.simpleLogger.showDateTime", "true");
+
         String config = args[0];
         String clusterId = args[1];
         String[] format = {"format", "--ignore-formatted", "-t", clusterId, "-c", config};

@@ -121,6 +121,7 @@ func command(ctx context.Context, jars, heap, class string, args []string) (*exe
 	args = append([]string{"-Xmx" + heap, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:CICompilerCount=1",
 		"-XX:ActiveProcessorCount=2",
 		"-Xlog:disable", "-Xlog:all=warning:stderr", // by default, JVM warnings go to standard output
+		"-Dorg.slf4j.simpleLogger.defaultLogLevel=off", // only BrokerTool keeps a log
 		"-cp", path, class}, args...)
 	return exec.CommandContext(ctx, "java", args...), nil
 }
@@ -186,7 +187,14 @@ func Jars() (string, error) {
 	if err != nil {
 		return "", err
 	}
-	jars, err := filepath.Abs(filepath.Join(sourceDir(), "target", "jars-"+version))
+	project, err := os.ReadFile(filepath.Join(sourceDir(), "pom.xml"))
+	if err != nil {
+		return "", err
+	}
+
+	// With the hash in its name, the directory is filled again when the dependencies change.
+	sum := sha256.Sum256(project)
+	jars, err := filepath.Abs(filepath.Join(sourceDir(), "target", fmt.Sprintf("jars-%s-%x", version, sum[:4])))
 	if err != nil {
 		return "", err
 	}
