@@ -54,7 +54,8 @@ func (c *client) newTopicNamed(name string, configs ...kafka.CreateTopicsRequest
 }
 
 // settle waits until the broker knows of all changes that the controller has made so far.
-// It learns of them in order, so it is enough to wait for one more.
+// It passes each change to all its parts, including the coordinators, before it takes the
+// next one, so it is enough to wait for one more.
 func (c *client) settle() { c.newTopic() }
 
 // partitions returns the number of partitions of a topic, or 0 if it does not exist.
