@@ -17,7 +17,7 @@ var quorumClaims = []claim{
 			{"FetchRequest.Topics.Partitions.LastFetchedEpoch", "controller rejects -1 with INVALID_REQUEST, so send 0 at offset 0"},
 		},
 		run:  fetchMetadataLogInEpochs,
-		want: "current epoch -1: INVALID_REQUEST, last epoch -1: INVALID_REQUEST, neither: NONE",
+		want: "current epoch -1: INVALID_REQUEST, last epoch -1: INVALID_REQUEST, neither: NONE, in version 12: INVALID_REQUEST",
 	},
 	{
 		name: "FetchSnapshotNeedsLeadersEpoch",
@@ -49,6 +49,8 @@ var quorumClaims = []claim{
 	},
 }
 
+const lastFetchByName = 12 // later versions have topic IDs
+
 var metadataLog = topic{name: "__cluster_metadata", id: kwire.UUID{15: 1}}
 
 // quorumEpoch returns the epoch of the metadata log's leader.
@@ -74,7 +76,10 @@ func fetchMetadataLogInEpochs(c *client) string {
 	fetch := func(currentEpoch, lastEpoch int32) kerror.Code {
 		return firstCode(send(controller, newMetadataFetch(currentEpoch, lastEpoch)))
 	}
-	return fmt.Sprintf("current epoch -1: %v, last epoch -1: %v, neither: %v", fetch(-1, 0), fetch(own, -1), fetch(own, 0))
+	byName := sendVersion(controller, newMetadataFetch(own, 0), lastFetchByName)
+
+	return fmt.Sprintf("current epoch -1: %v, last epoch -1: %v, neither: %v, in version 12: %v",
+		fetch(-1, 0), fetch(own, -1), fetch(own, 0), firstCode(byName))
 }
 
 // awaitSnapshot returns the start of the snapshot to which a controller refers a replica with an empty log.
@@ -132,7 +137,7 @@ func changeVotersInClusters(c *client) string {
 	epoch, controller := c.quorumEpoch(), c.controller()
 	change := func(id kwire.NullString) []kerror.Code {
 		return []kerror.Code{
-			send(controller, &kafka.AddRaftVoterRequest{ClusterId: id, TimeoutMs: ampleMs}).ErrorCode,
+			send(controller, &kafka.AddRaftVoterRequest{ClusterId: id, TimeoutMs: ampleMs, AckWhenCommitted: true}).ErrorCode,
 			send(controller, &kafka.RemoveRaftVoterRequest{ClusterId: id}).ErrorCode,
 			send(controller, &kafka.UpdateRaftVoterRequest{ClusterId: id, CurrentLeaderEpoch: epoch}).ErrorCode,
 		}

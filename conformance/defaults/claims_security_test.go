@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kenum"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
@@ -85,7 +84,7 @@ func manageWithEmptyOwnerType(c *client) string {
 }
 
 func authenticationMessage(c *client) string {
-	fresh := connect(c.t, c.addr, kapi.Config{})
+	fresh := c.connectWithoutSASL(c.addr)
 	call(fresh, &kafka.SaslHandshakeRequest{Mechanism: "PLAIN"})
 	return call(fresh, &kafka.SaslAuthenticateRequest{AuthBytes: []byte("\x00alice\x00secret")}).ErrorMessage.String()
 }

@@ -33,7 +33,12 @@ type client struct {
 	conn *kapi.Conn
 	name string // unique, for the run's topic, group, principal and so on
 	sent int32  // the last correlation ID
+
+	ceilings ceilings // nil unless the run is about older versions
 }
+
+// ceilings has the highest version that a client may send, for some API keys.
+type ceilings map[int16]int16
 
 func newClient(t *testing.T, addr string) *client {
 	t.Helper()
@@ -51,6 +56,14 @@ func connect(t *testing.T, addr string, config kapi.Config) *client {
 	return c
 }
 
+// connectWithoutSASL returns a client with the same ceilings that has only negotiated versions.
+func (c *client) connectWithoutSASL(addr string) *client {
+	c.t.Helper()
+	other := connect(c.t, addr, kapi.Config{})
+	other.ceilings = c.ceilings
+	return other
+}
+
 // unauthenticated returns a client that has sent nothing yet, so it knows no versions.
 func (c *client) unauthenticated() *client {
 	c.t.Helper()
@@ -60,10 +73,14 @@ func (c *client) unauthenticated() *client {
 	return &client{t: c.t, addr: c.addr, conn: &kapi.Conn{Conn: conn}, name: c.name}
 }
 
-// newest returns the newest version of req that both sides support.
+// newest returns the newest version of req that both sides support, up to the client's ceiling.
 func (c *client) newest(req kwire.Message) int16 {
 	info := req.Info()
-	return min(info.HighestStable(), c.conn.Versions()[kafka.Key(info.APIKey)].Highest)
+	version := min(info.HighestStable(), c.conn.Versions()[kafka.Key(info.APIKey)].Highest)
+	if ceiling, found := c.ceilings[info.APIKey]; found {
+		return min(version, ceiling)
+	}
+	return version
 }
 
 func (c *client) write(req kwire.Message, version int16) {

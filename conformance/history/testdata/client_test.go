@@ -9,6 +9,7 @@ import (
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/records"
 	"github.com/kgen-go/kgen/scratch/wire"
@@ -78,5 +79,29 @@ func TestOldestVersions(t *testing.T) {
 	list := &wire.ListOffsetsRequest{ReplicaId: -1, Topics: []wire.ListOffsetsRequestTopic{{Name: "t", Partitions: latest}}}
 	if got := call(t, list, 0).Topics[0].Partitions[0].OldStyleOffsets; !slices.Equal(got, []int64{3}) {
 		t.Errorf("ListOffsets v0: offsets %v, want [3]", got)
+	}
+}
+
+// The note that kgen adds to UpdateFeaturesResponse.Results says this of Kafka 3.9.
+func TestFailedFeatureUpdateIsOnlyInResults(t *testing.T) {
+	conn, err := kapi.Dial(t.Context(), *broker, "history")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer conn.Close()
+	req := kafka.NewUpdateFeaturesRequest()
+	update := kwire.Add(&req.FeatureUpdates)
+	update.Feature, update.MaxVersionLevel = "unknown.version", 1
+
+	resp, err := kapi.Do(conn, req)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	if resp.ErrorCode != kerror.None {
+		t.Errorf("top-level ErrorCode = %v, want NONE", resp.ErrorCode)
+	}
+	if len(resp.Results) != 1 || resp.Results[0].ErrorCode != kerror.InvalidUpdateVersion {
+		t.Errorf("Results = %+v, want one with INVALID_UPDATE_VERSION", resp.Results)
 	}
 }

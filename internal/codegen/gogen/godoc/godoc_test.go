@@ -105,7 +105,7 @@ func TestPrivateSchemasGetNoKafkaNotes(t *testing.T) {
 }
 
 func TestCorrectionFollowsTheDescription(t *testing.T) {
-	const corrected = "The original.\n\t//\n\t// If any topic has an ID, Kafka 4.4"
+	const corrected = "The original.\n\t//\n\t// Kafka 4.4 rejects an ID"
 	for name, test := range map[string]struct {
 		defaultID string
 		want      bool
