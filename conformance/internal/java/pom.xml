@@ -27,7 +27,8 @@
       <artifactId>kafka-streams</artifactId>
       <version>${kafka.version}</version>
     </dependency>
-    <!-- Kafka's jars bring no logger. Without one, a broker's log is empty. -->
+    <!-- From Kafka 4, the jars bring no logger, so a broker's log would be empty. The version must match
+         Kafka's slf4j-api. Kafka 3 brings a logger that may take precedence, and then logs nothing. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>

@@ -13,7 +13,7 @@
 // A comment combines the text of the schema, what follows from its keys (godoc.go), and notes on
 // Kafka's own fields (kafkanotes.go). comment.go formats it so that gofmt and linters leave it
 // alone. The comments of other declarations, such as Encode, are in package templates.
-// Only those of the Find methods are in gogen itself.
+// Those of the Find methods are partly in gogen itself.
 //
 // Comments do not depend on the plan of the codec, except through [Options.Omits].
 package godoc
