@@ -32,6 +32,18 @@ func TestErrWithMessage(t *testing.T) {
 	}
 }
 
+func TestNilRequestIsAnError(t *testing.T) {
+	s := new(kapi.Server)
+	kapi.Handle(s, func(*header, *kafka.ProduceRequest, *kafka.ProduceResponse) error { return nil })
+	wantError(t, s.Start("127.0.0.1:0"), nil)
+	t.Cleanup(func() { s.Close() })
+	conn := must(kapi.NewConn(dialTCP(t, s), "test"))
+
+	_, err := kapi.Do(conn, (*kafka.ProduceRequest)(nil))
+
+	wantError(t, err, kwire.ErrNullNotAllowed)
+}
+
 // If a broker does not support the newest version of ApiVersions, NewConn must
 // try an older one.
 func TestDialOldBroker(t *testing.T) {
