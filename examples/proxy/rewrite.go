@@ -55,6 +55,11 @@ func rename(newName func(string) string) func(kframe.Frame) ([]byte, error) {
 var listedTopics = kframe.Join(
 	kframe.Must(kframe.Fields[string](&kafka.MetadataResponse{}, "Topics.Name")),
 	kframe.Must(kframe.Fields[string](&kafka.DescribeTopicPartitionsResponse{}, "Topics.Name")),
+	kframe.Must(kframe.Fields[string](&kafka.OffsetFetchResponse{}, "Topics.Name")),
+	kframe.Must(kframe.Fields[string](&kafka.OffsetFetchResponse{}, "Groups.Topics.Name")),
+	kframe.Must(kframe.Fields[string](&kafka.DescribeShareGroupOffsetsResponse{}, "Groups.Topics.TopicName")),
+	kframe.Must(kframe.Fields[string](&kafka.DescribeLogDirsResponse{}, "Results.Topics.Name")),
+	kframe.Must(kframe.Fields[string](&kafka.ListPartitionReassignmentsResponse{}, "Topics.Name")),
 )
 
 // dropShadowed keeps a response from listing two topics under one name. Of such a pair, it

@@ -107,6 +107,37 @@ func TestShadowedTopicsAreDropped(t *testing.T) {
 	}
 }
 
+func TestOffsetsOfShadowedTopicsAreDropped(t *testing.T) {
+	for version, want := range map[int16][]int64{
+		7:  {0, 2},
+		9:  {0, 2},
+		10: {0, 1, 2}, // topic IDs are unambiguous
+	} {
+		t.Run(fmt.Sprint("v", version), func(t *testing.T) {
+			resp := kafka.NewOffsetFetchResponse()
+			group := kwire.Add(&resp.Groups)
+			for i, name := range []string{"p.a", "a", "b"} {
+				topic := kwire.Add(&group.Topics)
+				topic.Name, topic.TopicId = name, kwire.UUID{byte(i + 1)}
+				kwire.Add(&topic.Partitions).CommittedOffset = int64(i)
+			}
+
+			p := &Proxy{Prefix: "p."}
+			_, content := exchange(t, p, kafka.NewOffsetFetchRequest(), kapi.OldForm(resp, version), version)
+
+			orPanic(kafka.DecodeResponse(content, resp, version))
+			kapi.NewForm(resp, version)
+			var got []int64
+			for _, topic := range resp.Groups[0].Topics {
+				got = append(got, topic.Partitions[0].CommittedOffset)
+			}
+			if !slices.Equal(got, want) {
+				t.Errorf("got the offsets %v, want %v", got, want)
+			}
+		})
+	}
+}
+
 func TestListWithoutPairsIsReadAtMostOnce(t *testing.T) {
 	resp := kafka.NewMetadataResponse()
 	for i := range 1000 {
