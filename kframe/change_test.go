@@ -2,6 +2,7 @@ package kframe_test
 
 import (
 	"bytes"
+	"encoding/binary"
 	"errors"
 	"math"
 	"slices"
@@ -251,6 +252,31 @@ func TestReplaceErrors(t *testing.T) {
 		_, _, err := hosts.Replace(nil, f, func(s *string) { *s = strings.Repeat("x", kwire.MaxStringLen+1) })
 		wantErrorText(t, err, "MetadataResponse v12: Host: bad length")
 	})
+}
+
+func TestReplaceLimitsEnclosingString(t *testing.T) {
+	type partition struct {
+		Name  []byte // of the topic
+		Index int32
+	}
+	partitions := kframe.Must(kframe.Fields[partition](&kafka.ProduceRequest{}, "TopicData.PartitionData"))
+
+	for size, want := range map[int]error{kwire.MaxStringLen: nil, kwire.MaxStringLen + 1: kwire.ErrBadLength} {
+		content := slices.Concat(
+			[]byte{0, 0, 0, 9, 0, 0, 0, 1, 0, 0, 0}, // the header
+			[]byte{0, 0, 1, 0, 0, 0, 0, 2},          // no transaction, Acks, TimeoutMs, one topic
+			binary.AppendUvarint(nil, uint64(size+1)),
+			make([]byte, size),
+			[]byte{2, 0, 0, 0, 0, 0, 0, 0, 0}, // one partition, without records or tagged fields
+		)
+		f := kframe.Frame{Message: &kafka.ProduceRequest{}, Version: 9, Content: content}
+
+		_, _, err := partitions.Replace(nil, f, func(*partition) {})
+
+		if !errors.Is(err, want) {
+			t.Errorf("a name of %d bytes: got error %v, want %v", size, err, want)
+		}
+	}
 }
 
 var hostBytes = kframe.Must(kframe.Fields[[]byte](&kafka.MetadataResponse{}, "Brokers.Host"))
