@@ -97,6 +97,33 @@ func TestProduceWithoutBatchFails(t *testing.T) {
 	}
 }
 
+func TestProduceNamesRejectedRecord(t *testing.T) {
+	const prefix = "t-0: Kafka error 87, INVALID_RECORD"
+	for _, test := range []struct{ name, message, reason, want string }{
+		{"reason", "", "no key", prefix + " (record 2: no key)"},
+		{"message and reason", "rejected", "no key", prefix + ": rejected (record 2: no key)"},
+		{"reason in message", "found no key", "no key", prefix + ": found no key (record 2)"},
+		{"no reason", "", "", prefix + " (record 2)"},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			n := newNetwork()
+			on(n, func(_ int32, _ *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+				result := &resp.Responses[0].PartitionResponses[0]
+				result.ErrorCode, result.ErrorMessage = kerror.InvalidRecord, kwire.StringOf(test.message)
+				record := kwire.Add(&result.RecordErrors)
+				record.BatchIndex, record.BatchIndexErrorMessage = 2, kwire.StringOf(test.reason)
+				return nil
+			})
+
+			_, err := n.connect(t, 0).Produce(t.Context(), "t", 0, nil)
+
+			if !errors.Is(err, kerror.InvalidRecord.Err()) || err.Error() != test.want {
+				t.Errorf("got error %v, want %s", err, test.want)
+			}
+		})
+	}
+}
+
 func TestRequestBuiltByHandKeepsNullRecords(t *testing.T) {
 	n := newNetwork()
 	var isNull atomic.Bool
