@@ -1,0 +1,73 @@
+package kapi
+
+import (
+	"strings"
+	"time"
+
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kreflect"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// RequestStats describes one request that a client has sent or a server has received. It is
+// passed to [Config.Observe] and [Server.Observe]. Later releases may add fields.
+//
+// It contains neither the request nor the response, so logging it reveals no credentials or
+// records. API, Version, Broker and Code have few possible values, whatever a server's clients
+// send, so you can use them as labels of metrics.
+type RequestStats struct {
+	// API is the name of the request's API, such as "Metadata". It is empty if a client could
+	// not connect, or if a server could not read the frame or does not know its API key.
+	API string
+	// Version is the version of the request. It is -1 if API is empty, or if a server does not
+	// know the version.
+	Version int16
+	// Broker is the address that a client has dialed. It is empty on a server.
+	Broker string
+
+	// Start is when a client began to write the request or to dial, or when a server had read
+	// the request.
+	Start time.Time
+	// Duration is the time from Start until a client has decoded the response, a server has
+	// written it, or the request has failed. On a client, it excludes the wait for a connection
+	// or a throttle. On a server, it includes the wait for [Server.Lock].
+	Duration time.Duration
+
+	// RequestBytes is the size of the request's frame, with the size prefix and without the
+	// overhead of TLS. It is 0 if a client could write nothing, or a server could not read the frame.
+	RequestBytes int
+	// ResponseBytes is the size of the response's frame, measured in the same way. It is 0 unless
+	// a whole response was read or written.
+	ResponseBytes int
+
+	// Throttle is the ThrottleTimeMs of the response.
+	Throttle time.Duration
+	// Code is the first error code in the response, as [Err] finds it. It may belong to a single
+	// item, such as a partition.
+	Code kerror.Code
+	// Err is why the request failed without a valid response, such as a network error, a malformed
+	// message or a handler's panic. An error code in a response does not set Err. Its text can
+	// include a handler's error or a broker's message.
+	Err error
+}
+
+const (
+	unknownVersion = -1
+	sizePrefix     = 4 // bytes before each frame
+)
+
+func apiName(requestName string) string { return strings.TrimSuffix(requestName, "Request") }
+
+// setResponse sets the fields that come from the content of a response.
+func (s *RequestStats) setResponse(resp kwire.Message) {
+	s.Throttle = milliseconds(field(resp, "ThrottleTimeMs"))
+
+	// A Conn also carries hand-written messages, which have no schema metadata.
+	if _, err := kreflect.Of(resp); err != nil || tallyOf(resp).failed == 0 {
+		return
+	}
+	for e := range kreflect.Errors(resp) {
+		s.Code = e.Code
+		break
+	}
+}

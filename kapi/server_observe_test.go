@@ -1,0 +1,260 @@
+package kapi_test
+
+import (
+	"bytes"
+	"context"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"net"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// newObservedServer returns a server whose Heartbeat handler does what the group ID says, and whose
+// Produce handler fails every partition.
+func newObservedServer() (*kapi.Server, *statsLog) {
+	seen := new(statsLog)
+	s := &kapi.Server{Lock: new(sync.Mutex), Log: func(error) {}, Observe: seen.observe}
+	kapi.HandleContext(s,
+		func(ctx context.Context, _ *header, req *kafka.HeartbeatRequest, resp *kafka.HeartbeatResponse) error {
+			switch req.GroupId {
+			case "throttle":
+				resp.ThrottleTimeMs = 3
+			case "refuse":
+				return kerror.NotCoordinator.Err()
+			case "hang up":
+				return errHangUp
+			case "panic":
+				panic("secret")
+			case "wait":
+				<-ctx.Done()
+				return ctx.Err()
+			}
+			return nil
+		})
+	kapi.Handle(s, func(*header, *kafka.ProduceRequest, *kafka.ProduceResponse) error {
+		return kerror.InvalidRecord.Err()
+	})
+	return s, seen
+}
+
+func heartbeatFrame(group string) []byte {
+	return frameToAnswer(&kafka.HeartbeatRequest{GroupId: group}, 4)
+}
+
+// frameWithoutBody returns a flexible request header.
+func frameWithoutBody(key kafka.Key, version int16) []byte {
+	frame := make([]byte, 11)
+	binary.BigEndian.PutUint16(frame, uint16(key))
+	binary.BigEndian.PutUint16(frame[2:], uint16(version))
+	return frame
+}
+
+// waysToServe serve one request, and return all that the server has sent.
+var waysToServe = map[string]func(t *testing.T, s *kapi.Server, frame []byte) []byte{
+	"Answer": func(_ *testing.T, s *kapi.Server, frame []byte) []byte {
+		defer func() { recover() }()
+		out, _ := s.Answer(frame)
+		return out
+	},
+	"ServeConn": func(_ *testing.T, s *kapi.Server, frame []byte) []byte {
+		var in bytes.Buffer
+		kwire.WriteFrame(&in, frame)
+		client, server := net.Pipe()
+		go func() {
+			defer server.Close()
+			s.ServeConn(replayConn{server, bytes.NewReader(in.Bytes())})
+		}()
+		return must(io.ReadAll(client))
+	},
+	"Start": func(t *testing.T, s *kapi.Server, frame []byte) []byte {
+		wantError(t, s.Start("127.0.0.1:0"), nil)
+		defer s.Close()
+		conn := dialTCP(t, s).(*net.TCPConn)
+		kwire.WriteFrame(conn, frame)
+		conn.CloseWrite()
+		return must(io.ReadAll(conn))
+	},
+}
+
+func TestServerObservesEachRequestOnce(t *testing.T) {
+	produce := func(acks int16) []byte {
+		req := &kafka.ProduceRequest{Acks: acks}
+		kwire.Add(&kwire.Add(&req.TopicData).PartitionData)
+		return frameToAnswer(req, 9)
+	}
+	tests := map[string]struct {
+		frame []byte
+		want  string
+	}{
+		"success":            {heartbeatFrame("g"), "Heartbeat v4"},
+		"throttle":           {heartbeatFrame("throttle"), "Heartbeat v4 3ms"},
+		"Kafka error":        {heartbeatFrame("refuse"), "Heartbeat v4 NOT_COORDINATOR"},
+		"other error":        {heartbeatFrame("hang up"), "Heartbeat v4 failed"},
+		"panic":              {heartbeatFrame("panic"), "Heartbeat v4 failed"},
+		"failed partition":   {produce(1), "Produce v9 INVALID_RECORD"},
+		"Acks 0":             {frameToAnswer(new(kafka.ProduceRequest), 9), "Produce v9"},
+		"failed Acks 0":      {produce(0), "Produce v9 INVALID_RECORD failed"},
+		"ApiVersions":        {frameToAnswer(kafka.NewApiVersionsRequest(), 0), "ApiVersions v0"},
+		"future ApiVersions": {frameWithoutBody(kafka.KeyApiVersions, 99), "ApiVersions v-1 UNSUPPORTED_VERSION"},
+		"no handler":         {frameToAnswer(kafka.NewListGroupsRequest(), 0), "ListGroups v0 UNSUPPORTED_VERSION"},
+		"unknown version":    {frameWithoutBody(kafka.KeyHeartbeat, 99), "Heartbeat v-1 failed"},
+		"unknown key":        {frameWithoutBody(999, 0), " v-1 failed"},
+		"malformed body":     {frameWithoutBody(kafka.KeyHeartbeat, 4), "Heartbeat v4 failed"},
+		"malformed header":   {[]byte{0, 0}, " v-1 failed"},
+		"raw SASL token":     {[]byte("\x00user\x00secret"), " v-1 failed"},
+	}
+	for name, test := range tests {
+		for way, serve := range waysToServe {
+			t.Run(name+"/"+way, func(t *testing.T) {
+				s, seen := newObservedServer()
+
+				out := serve(t, s, test.frame)
+
+				seen.want(t, test.want)
+				got := seen.await(t, 1)
+				if got.RequestBytes != 4+len(test.frame) || got.ResponseBytes != len(out) {
+					t.Errorf("got %+v, want %d and %d bytes", got, 4+len(test.frame), len(out))
+				}
+				if text := fmt.Sprintf("%+v", got); strings.Contains(text, "secret") {
+					t.Errorf("the stats reveal a secret: %s", text)
+				}
+			})
+		}
+	}
+}
+
+// After SaslHandshake version 0, a client sends its password without a request header.
+func TestServerObservesNoPartOfPassword(t *testing.T) {
+	s, seen := newObservedServer()
+
+	s.Answer([]byte("\x00user\x00one secret"))
+	s.Answer([]byte("\x00user\x00another secret"))
+
+	if one, other := seen.await(t, 1).Err, seen.await(t, 2).Err; one.Error() != other.Error() {
+		t.Errorf("the error depends on the password: got %q and %q", one, other)
+	}
+}
+
+func TestServerObservesLargeResponse(t *testing.T) {
+	withAndWithoutLock(t, func(t *testing.T, s *kapi.Server) {
+		var seen statsLog
+		s.Observe = seen.observe
+		serveRecords(t, s, newRecords)
+
+		want := 4 + len(sendFrame(dialTCP(t, s), fetchFrame(3, 100_000, 12)))
+
+		if got := seen.await(t, 1).ResponseBytes; got != want {
+			t.Errorf("ResponseBytes = %d, want %d", got, want)
+		}
+	})
+}
+
+func TestServerObservesOversizedFrame(t *testing.T) {
+	s, seen := newObservedServer()
+	s.MaxFrame = 5
+
+	s.ServeConn(sendAndHangUp(new(kafka.HeartbeatRequest)))
+
+	seen.want(t, " v-1 failed")
+	wantError(t, seen.await(t, 1).Err, kwire.ErrBadLength)
+}
+
+func TestServerObservesAbandonedRequests(t *testing.T) {
+	s, seen := newObservedServer()
+
+	s.ServeConn(sendAndHangUp(
+		&kafka.HeartbeatRequest{GroupId: "wait"}, new(kafka.HeartbeatRequest), new(kafka.ProduceRequest)))
+
+	seen.want(t, "Heartbeat v0 failed", "Heartbeat v0 failed", "Produce v3")
+	wantError(t, seen.await(t, 1).Err, context.Canceled)
+	wantError(t, seen.await(t, 2).Err, context.Canceled)
+}
+
+func TestServerObservesFailedWrite(t *testing.T) {
+	s, seen := newObservedServer()
+
+	s.ServeConn(sendAndHangUp(kafka.NewApiVersionsRequest()))
+
+	if got := seen.await(t, 1); !errors.Is(got.Err, io.ErrClosedPipe) || got.ResponseBytes != 0 {
+		t.Errorf("got %+v, want the error of the write, and no response", got)
+	}
+}
+
+func TestServerObservesFewLabels(t *testing.T) {
+	labels := map[string]bool{}
+	s := &kapi.Server{Observe: func(_ context.Context, s kapi.RequestStats) {
+		labels[fmt.Sprint(s.API, s.Version, s.Broker, s.Code)] = true
+	}}
+
+	for n := math.MinInt16; n <= math.MaxInt16; n++ {
+		s.Answer(frameWithoutBody(kafka.Key(n), int16(n)))
+		s.Answer(frameWithoutBody(kafka.KeyApiVersions, int16(n)))
+	}
+
+	t.Log(len(labels), "sets of labels")
+	if len(labels) > 200 {
+		t.Error("want about one set for each API")
+	}
+}
+
+func TestServerObservesCodeUnderLock(t *testing.T) {
+	const delay = 20 * time.Millisecond
+	shared := []kafka.MetadataResponseTopic{{Name: kwire.StringOf("t"), ErrorCode: kerror.LeaderNotAvailable}}
+	s, seen := newObservedServer()
+	s.Lock = unlockHook(func() { clear(shared); time.Sleep(delay) })
+	kapi.Handle(s, func(_ *header, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
+		resp.Topics = shared
+		return nil
+	})
+
+	must(s.Answer(frameToAnswer(kafka.NewMetadataRequest(), 12)))
+
+	seen.want(t, "Metadata v12 LEADER_NOT_AVAILABLE")
+	if got := seen.await(t, 1).Duration; got < delay {
+		t.Errorf("Duration = %v, want at least %v", got, delay)
+	}
+}
+
+func TestServerObserverMaySendRequests(t *testing.T) {
+	type connKey struct{}
+	for _, group := range []string{"g", "panic"} {
+		s, seen := newObservedServer()
+		s.ConnContext = func(ctx context.Context, c net.Conn) context.Context { return context.WithValue(ctx, connKey{}, c) }
+		s.Observe = func(ctx context.Context, stats kapi.RequestStats) {
+			seen.observe(ctx, stats)
+			if ctx.Value(connKey{}) != nil {
+				s.Addr()                      // needs the server's own lock
+				s.Answer(heartbeatFrame("g")) // needs Lock
+			}
+		}
+
+		waysToServe["Start"](t, s, heartbeatFrame(group))
+
+		wantError(t, seen.await(t, 2).Err, nil)
+	}
+}
+
+func TestServerObserverPanics(t *testing.T) {
+	var logged error
+	s, _ := newObservedServer()
+	s.Log = func(err error) { logged = err }
+	s.Observe = func(context.Context, kapi.RequestStats) { panic("in Observe") }
+
+	for range 2 {
+		if out := waysToServe["ServeConn"](t, s, heartbeatFrame("g")); len(out) == 0 {
+			t.Error("the client got no response")
+		}
+		wantErrorText(t, logged, "in Observe")
+	}
+}
