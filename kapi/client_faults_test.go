@@ -102,6 +102,10 @@ func runFaults(t *testing.T, seed uint64) {
 	limit := 1 + r.IntN(3)
 	config := run.config()
 	config.Addrs, config.MaxConnsPerBroker = config.Addrs[:1+r.IntN(3)], limit // the rest must be discovered
+	if seed%2 == 1 {
+		_, checkStats := observeWithWitness(t, &config)
+		defer checkStats()
+	}
 	c := must(config.Connect(t.Context()))
 	defer c.Close()
 	c.Patience, c.Timeout = time.Hour, time.Hour
