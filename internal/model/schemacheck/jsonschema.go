@@ -1,0 +1,14 @@
+package schemacheck
+
+import _ "embed"
+
+// JSONSchema describes the schema language to editors, in draft 7 of JSON Schema. The keywords
+// allowComments, defaultSnippets and errorMessage are extensions of VS Code.
+//
+// It checks single values and required keys, and leaves the other rules to [Build]. It must accept
+// every schema that has no diagnostic, so it allows the loose forms that read.go does, such as null
+// and quoted numbers. It also allows unknown keys, listeners and entity types, because it cannot
+// see whether a kgen:allow comment applies to them.
+//
+//go:embed jsonschema.json
+var JSONSchema string
