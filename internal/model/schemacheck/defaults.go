@@ -67,7 +67,8 @@ func parseInteger(kind model.Kind, s string) (int64, error) {
 	switch {
 	// ParseInt accepts a sign, but after 0x it is not allowed.
 	case errors.Is(err, strconv.ErrSyntax), base == 16 && (digits[0] == '-' || digits[0] == '+'):
-		return 0, fmt.Errorf("default %q is not a valid %s: want a decimal number, or 0x and hex digits", s, kind)
+		// With a colon after int32, Vim would take the quoted default for a file and 32 for its line.
+		return 0, fmt.Errorf("default %q is not a valid %s; want a decimal number, or 0x and hex digits", s, kind)
 	case err != nil, n < low, high < n:
 		return 0, fmt.Errorf("default %s is outside the range of %s, %d to %d", s, kind, low, high)
 	}
