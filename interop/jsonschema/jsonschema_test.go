@@ -89,6 +89,7 @@ func TestRejectsCommonErrors(t *testing.T) {
 	validator := compile(t)
 	tests := []struct{ name, old, new string }{
 		{"missing key", `"validVersions": "0-1",`, ``},
+		{"unknown key", `"mapKey"`, `"mapkey"`},
 		{"field type", `"string"`, `"int23"`},
 		{"field name", `"Text"`, `"wait_ms"`},
 		{"open validVersions", `"0-1"`, `"0+"`},

@@ -7,8 +7,8 @@ import _ "embed"
 //
 // It checks single values and required keys, and leaves the other rules to [Build]. It must accept
 // every schema that has no diagnostic, so it allows the loose forms that read.go does, such as null
-// and quoted numbers. It also allows unknown keys, listeners and entity types, because it cannot
-// see whether a kgen:allow comment applies to them.
+// and quoted numbers. There is one exception: it cannot see kgen:allow comments, so it rejects an
+// unknown key, listener or entity type even if such a comment allows it.
 //
 //go:embed jsonschema.json
 var JSONSchema string

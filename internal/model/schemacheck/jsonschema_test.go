@@ -30,8 +30,8 @@ func TestJSONSchemaHasTheSameWords(t *testing.T) {
 		{"struct keys", "definitions/struct/properties", structKeys},
 		{"field keys", field, fieldKeys},
 		{"message types", "properties/type/enum", messageTypes},
-		{"listeners", "properties/listeners/items/examples", knownListeners},
-		{"entity types", field + "/entityType/examples", sortedKeys(entityKinds)},
+		{"listeners", "properties/listeners/items/enum", knownListeners},
+		{"entity types", field + "/entityType/enum", append(sortedKeys(entityKinds), "unknown", "null")},
 		{"suggested field types", field + "/type/examples", fieldTypes},
 		{"accepted field types", field + "/type/pattern", model.KindNames()},
 	}
