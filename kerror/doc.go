@@ -14,9 +14,10 @@
 //	var e *kerror.Error
 //	if errors.As(err, &e) && e.Code.Retriable() { ... }
 //
-// [Codes] lists all codes, and [Lookup] finds one by name.
+// [Codes] lists all codes, and [Lookup] finds one by name. [Register] names a
+// code that Kafka 4.4 lacks.
 //
-// The names add 5 KB to a program that prints messages. The longer descriptions
+// The names add 7 KB to a program that prints messages. The longer descriptions
 // are linked only if it calls [Code.Meaning].
 //
 // Kafka and Apache Kafka are trademarks of the Apache Software Foundation,

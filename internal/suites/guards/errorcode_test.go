@@ -13,8 +13,8 @@ import (
 
 // maxNamesSize limits the bytes that the names of error codes add to a program
 // whose message has error codes. The names are linked because fmt may print the
-// message. The descriptions of the codes must not be linked.
-const maxNamesSize = 5 << 10
+// message. The descriptions of the codes, about 19 KB, must not be linked.
+const maxNamesSize = 8 << 10
 
 // Typed error codes must add little to a program. The test builds a program
 // whose message has error codes, and the same program with int16 instead.
