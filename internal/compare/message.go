@@ -70,8 +70,21 @@ func (c *comparer) compareVersioning(at subject, shared scope) {
 	was, is = strconv.FormatBool(c.old.Unstable), strconv.FormatBool(c.new.Unstable)
 	c.compareText(at, LatestUnstable, c.unstableClass(), was, is)
 
-	was, is = headerVersions(c.old, shared.all), headerVersions(c.new, shared.all)
-	c.compareText(at, HeaderVersions, shared.class(Added), was, is)
+	c.compareHeaders(at, shared)
+}
+
+// compareHeaders compares the header versions of the shared versions.
+func (c *comparer) compareHeaders(at subject, shared scope) {
+	was, is := headerVersions(c.old, shared.all), headerVersions(c.new, shared.all)
+
+	changesStable := headerVersions(c.old, shared.stable) != headerVersions(c.new, shared.stable)
+	if changesStable {
+		c.compareText(at, HeaderVersions, shared.class(Added), was, is)
+		return
+	}
+
+	unstable := shared.difference(shared.all, shared.stable)
+	c.compareEncoding(at, HeaderVersions, unstable, Added, was, is)
 }
 
 // validClass returns the class for a change of validVersions.
