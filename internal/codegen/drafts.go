@@ -136,6 +136,9 @@ func codecFiles(set *model.Set, opts gogen.Options) ([]output.File, []schema.Dia
 // testFile returns the file that -tests adds.
 func (cfg Config) testFile(set *model.Set, opts gogen.Options) (output.File, error) {
 	tests, err := testgen.Generate(set, opts)
+	if errors.Is(err, testgen.ErrNaNDefault) {
+		return output.File{}, fmt.Errorf("-tests: %w", err)
+	}
 	if err != nil {
 		return output.File{}, internalError(err)
 	}

@@ -7,8 +7,10 @@ import (
 	"bytes"
 	_ "embed"
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"go/format"
+	"math"
 	"strconv"
 	"text/template"
 
@@ -20,6 +22,9 @@ import (
 
 // FileName is the name of the file with the tests.
 const FileName = "kgen_test.go"
+
+// ErrNaNDefault explains why no value of a message can be encoded in some version.
+var ErrNaNDefault = errors.New("a default of NaN always counts as set, so make that field ignorable")
 
 //go:embed kgen_test.go.tmpl
 var text string
@@ -76,6 +81,9 @@ func Generate(set *model.Set, opts gogen.Options) (output.File, error) {
 func newVector(m *model.Message, version int16, omitAbsent bool) (vector, error) {
 	flexible := m.Flexible.Contains(version)
 	full, err := value.Append(nil, m, example(m, version, flexible), version)
+	if err != nil && m.HasLiveField(defaultsToNaN) {
+		return vector{}, fmt.Errorf("%w; %w", err, ErrNaNDefault)
+	}
 	if err != nil {
 		return vector{}, fmt.Errorf("example of %s v%d: %w", m.Name, version, err)
 	}
@@ -89,6 +97,8 @@ func newVector(m *model.Message, version int16, omitAbsent bool) (vector, error)
 	}
 	return v, nil
 }
+
+func defaultsToNaN(f *model.Field) bool { return math.IsNaN(f.Default.Float) }
 
 // emptyRecords sets the records fields that are never nullable to empty. Their
 // default is null nevertheless, but generated code encodes that nil as empty.
