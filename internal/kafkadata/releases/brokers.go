@@ -3,8 +3,9 @@ package releases
 import "slices"
 
 // brokerAPIs lists the APIs that only brokers and controllers send. These are the
-// APIs that need the permission ClusterAction, without those that Kafka's admin
-// client sends, too. conformance/lists compares them with Kafka.
+// APIs that Kafka's ApiKeys marks as cluster actions, without those that Kafka's admin
+// client sends, too. conformance/lists compares them with Kafka. A few more need the
+// permission ClusterAction but lack the mark, such as FetchSnapshot.
 var brokerAPIs = []string{
 	"AllocateProducerIds",
 	"AlterIsr",
