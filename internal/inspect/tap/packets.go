@@ -43,7 +43,10 @@ func (p *PacketWriter) Flush() error { return p.w.Flush() }
 // Connect implements [Watcher].
 func (p *PacketWriter) Connect(connection int, client, server net.Addr) {
 	from, to := sameVersion(client.(*net.TCPAddr).AddrPort(), server.(*net.TCPAddr).AddrPort())
-	c := &[2]end{{from, 0}, {to, 0}}
+
+	// If a client reuses a port, only the first sequence number tells the new connection from a retransmission.
+	first := uint32(connection)
+	c := &[2]end{{from, first}, {to, first}}
 	p.connections[connection] = c
 
 	now := time.Now()
