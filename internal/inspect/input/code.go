@@ -40,7 +40,7 @@ var (
 // unwrapCode strips the declaration, type and comments from pasted source code.
 // Other text is unchanged.
 func unwrapCode(text string) string {
-	if strings.ContainsAny(text, "[{(") && !inQuotes.MatchString(text) {
+	if strings.ContainsAny(text, "[{(") && !hasString(text) {
 		text = withoutComments(text)
 	}
 	text = text[strings.LastIndexByte(declaration.FindString(text), '=')+1:]
@@ -70,6 +70,18 @@ func unwrapCode(text string) string {
 		return "[" + inner + "]"
 	}
 	return text
+}
+
+// lineComment matches a comment from two slashes to the end of the line.
+var lineComment = regexp.MustCompile(`//.*`)
+
+// hasString reports whether text has a string literal. In a list, quotes after // do not count.
+func hasString(text string) bool {
+	text = strings.TrimSuffix(text, ";")
+	if isList := strings.HasSuffix(text, "}") || strings.HasSuffix(text, "]"); isList {
+		text = lineComment.ReplaceAllString(text, "")
+	}
+	return inQuotes.MatchString(text)
 }
 
 // withoutComments removes comments, unless that would cut base64 short. A // that directly
