@@ -1,0 +1,106 @@
+package schemaio
+
+import (
+	"embed"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"path"
+
+	"github.com/kgen-go/kgen/internal/schema"
+	"github.com/kgen-go/kgen/internal/text/charset"
+)
+
+// This file reads schemas, within limits on their size, and passes them to the parser.
+
+// maxFileSize limits the size of a schema, in bytes. Kafka's largest has about
+// 30 kB.
+const maxFileSize = 4 << 20
+
+var errTooLarge = fmt.Errorf("larger than %d bytes, the limit for a schema", maxFileSize)
+
+var errNotRegular = errors.New("not a regular file")
+
+// maxUnpacked limits the total size of all schemas from archives and git
+// revisions, in bytes. These are compressed, so a small file can unpack to
+// gigabytes. All schemas of Kafka together have less than 1 MB.
+const maxUnpacked = 8 << 20
+
+// file loads a file, unless it was already loaded.
+func (l *loader) file(fsys fs.FS, name string, at origin) error {
+	id := at.id + name
+	if l.seen[id] {
+		return nil
+	}
+	l.seen[id] = true
+
+	text, err := readFile(fsys, name)
+	if err != nil {
+		return fmt.Errorf("%s: %w", at.path(name), err)
+	}
+	if at.packed {
+		if err := l.countUnpacked(at.path(name), len(text)); err != nil {
+			return err
+		}
+	}
+	l.parse(at.shown+name, path.Base(name), text)
+	return nil
+}
+
+// countUnpacked adds the size of a compressed schema to l.unpacked. It returns
+// an error if the total exceeds maxUnpacked.
+func (l *loader) countUnpacked(shown string, size int) error {
+	l.unpacked += size
+	if l.unpacked > maxUnpacked {
+		return fmt.Errorf("%s: the compressed schemas have more than %d bytes in total; unpack them first",
+			shown, maxUnpacked)
+	}
+	return nil
+}
+
+// parse parses the text of a schema and adds the result to l.
+func (l *loader) parse(shown, name string, text []byte) {
+	file, diagnostics := schema.Parse(shown, name, text)
+	if file != nil {
+		l.Files = append(l.Files, file)
+	} else {
+		decoded, _ := charset.UTF8(text) // schema.Parse has reported any error
+		l.Unparsed = append(l.Unparsed, schema.Unparsed{Path: shown, Name: name, Text: string(decoded)})
+	}
+	l.Diagnostics = append(l.Diagnostics, diagnostics...)
+}
+
+// readFile reads a file of up to maxFileSize bytes. It does not trust the size
+// in the file's metadata, because an archive can contain a wrong one.
+func readFile(fsys fs.FS, name string) ([]byte, error) {
+	if builtIn, ok := fsys.(embed.FS); ok {
+		// These sizes are right, and using them saves half a megabyte of garbage when loading the kafka set.
+		text, err := builtIn.ReadFile(name)
+		return text, underlying(err)
+	}
+
+	f, err := openRegular(fsys, name)
+	if err != nil {
+		return nil, underlying(err)
+	}
+	defer f.Close()
+
+	text, err := io.ReadAll(io.LimitReader(f, maxFileSize+1))
+	if len(text) > maxFileSize {
+		return nil, errTooLarge
+	}
+	return text, underlying(err)
+}
+
+// openRegular opens a regular file. Opening a pipe could block, and reading a device might never end.
+func openRegular(fsys fs.FS, name string) (fs.File, error) {
+	info, err := fs.Stat(fsys, name)
+	if err != nil {
+		return nil, err
+	}
+	if !info.Mode().IsRegular() {
+		return nil, errNotRegular
+	}
+	return fsys.Open(name)
+}
