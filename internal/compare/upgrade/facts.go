@@ -28,7 +28,6 @@ func addStructs(m *model.Message, facts string) error {
 			f := newField(parsedField, m, byName)
 			structs[i].Fields = append(structs[i].Fields, f)
 			if inner := f.Type.Inner(); inner != nil {
-				inner.Uses++
 				inner.Versions = inner.Versions.Hull(f.Versions)
 			}
 		}

@@ -14,7 +14,6 @@ func narrow(m *model.Message, versions model.Versions) *model.Message {
 
 	r := narrower{valid: n.Valid, structs: map[*model.Struct]*model.Struct{}}
 	n.Body = r.narrow(m.Body)
-	n.Body.Uses = m.Body.Uses
 	n.Structs = nil
 	for _, s := range m.Structs { // in the order of the schema
 		if kept := r.structs[s]; kept != nil {
@@ -39,7 +38,6 @@ func (r *narrower) narrow(s *model.Struct) *model.Struct {
 	n := *s
 	n.Versions = s.Versions.Intersect(r.valid)
 	n.Fields = nil
-	n.Uses = 0
 	r.structs[s] = &n
 
 	for _, f := range s.Fields {
@@ -76,7 +74,6 @@ func (r *narrower) typ(t model.Type) model.Type {
 		if kept == nil {
 			kept = r.narrow(t.Struct)
 		}
-		kept.Uses++
 		t.Struct = kept
 	}
 	return t

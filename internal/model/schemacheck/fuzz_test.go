@@ -78,8 +78,8 @@ func checkWhole(t *testing.T, set *model.Set) {
 		}
 
 		for _, s := range m.Structs {
-			if s.Uses == 0 || s.Uses != uses[s] {
-				t.Fatalf("struct %s is used by %d fields, but Uses is %d", s.Name, uses[s], s.Uses)
+			if uses[s] == 0 {
+				t.Fatalf("no field uses struct %s", s.Name)
 			}
 		}
 	}

@@ -44,7 +44,6 @@ func (m *messageSpec) resolve() *model.Message {
 			Name:     s.name.value,
 			Versions: s.onWire(),
 			Common:   s.common,
-			Uses:     s.uses,
 			Pos:      s.name.pos,
 		}
 		message.Structs = append(message.Structs, structs[s])
