@@ -10,10 +10,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kgen-go/kgen/internal/codegen/gotype"
 	"github.com/kgen-go/kgen/internal/codegen/output"
 )
-
-const kgenPrefix = "github.com/kgen-go/kgen/"
 
 // RedirectImports makes the Go files import the copy of the runtime in the given module, which has
 // the named optional packages. It returns an error if a file imports another package of kgen.
@@ -49,7 +48,7 @@ func redirect(source []byte, module string, copied map[string]bool) ([]byte, err
 }
 
 func notCopiedError(pkg string) error {
-	err := fmt.Errorf("a standalone package cannot import %s", kgenPrefix+pkg)
+	err := fmt.Errorf("a standalone package cannot import %s", gotype.ImportPrefix+pkg)
 	if slices.Contains(optionalPackages, pkg) {
 		return fmt.Errorf("%w without -copy %s", err, path.Base(pkg))
 	}
@@ -71,7 +70,7 @@ func kgenImports(source []byte) ([]kgenImport, error) {
 	var imports []kgenImport
 	for _, spec := range file.Imports {
 		imported, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it
-		if pkg, isKgen := strings.CutPrefix(imported, kgenPrefix); isKgen {
+		if pkg, isKgen := strings.CutPrefix(imported, gotype.ImportPrefix); isKgen {
 			imports = append(imports, kgenImport{
 				pkg:   pkg,
 				start: int(spec.Path.Pos() - file.FileStart),

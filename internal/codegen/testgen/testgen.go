@@ -127,25 +127,31 @@ func encodeHex(m *model.Message, s *value.Struct, version int16) string {
 // how code generated with OmitAbsent behaves.
 func allIgnorable(m *model.Message) *model.Message {
 	clone := *m
-	clone.Body = ignorableType(model.Type{Struct: m.Body}).Struct
+	clone.Body = ignorableType(model.Type{Struct: m.Body}, map[*model.Struct]*model.Struct{}).Struct
 	return &clone
 }
 
-func ignorableType(t model.Type) model.Type {
+// ignorableType is allIgnorable for a type. copies has the copy of each struct visited so far.
+func ignorableType(t model.Type, copies map[*model.Struct]*model.Struct) model.Type {
 	if t.Elem != nil {
-		elem := ignorableType(*t.Elem)
+		elem := ignorableType(*t.Elem, copies)
 		t.Elem = &elem
 	}
 	if t.Struct == nil {
 		return t
 	}
+	if known := copies[t.Struct]; known != nil {
+		t.Struct = known
+		return t
+	}
 
 	s := *t.Struct
+	copies[t.Struct] = &s
 	s.Fields = nil
 	for _, f := range t.Struct.Fields {
 		field := *f
 		field.Ignorable = true
-		field.Type = ignorableType(f.Type)
+		field.Type = ignorableType(f.Type, copies)
 		s.Fields = append(s.Fields, &field)
 	}
 	t.Struct = &s

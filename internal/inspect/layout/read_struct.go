@@ -97,9 +97,9 @@ func (r *reader) tag(t *model.Struct, s *value.Struct, previous int64, content C
 		r.fail(start, fmt.Sprintf("tag %d follows tag %d; tags must increase", number, previous),
 			fmt.Sprintf("a tagged field above %d", previous), strconv.FormatInt(number, 10))
 	}
-	if number > value.MaxTag {
-		r.fail(start, fmt.Sprintf("tag %d exceeds the maximum of %d", number, value.MaxTag),
-			fmt.Sprintf("a tagged field up to %d", value.MaxTag), strconv.FormatInt(number, 10))
+	if number > model.MaxTag {
+		r.fail(start, fmt.Sprintf("tag %d exceeds the maximum of %d", number, model.MaxTag),
+			fmt.Sprintf("a tagged field up to %d", model.MaxTag), strconv.FormatInt(number, 10))
 	}
 
 	sizeAt := r.at

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/text/kafkajson"
 )
 
 // parseDefault parses the default of a field of type t. An empty text is the
@@ -83,9 +84,6 @@ func hasLeadingZero(s string) bool {
 	return len(digits) > 1 && digits[0] == '0' && strings.Trim(digits, "0123456789") == ""
 }
 
-// javaNaN has the bits of NaN in Java, which differ from those of math.NaN.
-const javaNaN = 0x7ff8000000000000
-
 // parseFloat parses a number like Java. It allows surrounding spaces, a type
 // suffix, NaN and Infinity.
 func parseFloat(s string) (float64, error) {
@@ -115,7 +113,7 @@ func parseFloat(s string) (float64, error) {
 		return 0, fmt.Errorf("default %q is not a valid float64", s)
 	}
 	if math.IsNaN(f) {
-		return math.Float64frombits(javaNaN), nil // messages contain these bits
+		return math.Float64frombits(kafkajson.NaNBits), nil // messages contain these bits
 	}
 	return f, nil
 }
