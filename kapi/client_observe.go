@@ -13,9 +13,9 @@ import (
 type observeFunc = func(context.Context, RequestStats)
 
 // observeFailures returns a function like dial that passes each failure to observe.
-func observeFailures(dial dialFunc, observe observeFunc) dialFunc {
+func observeFailures(dial dialFunc, clientID string, observe observeFunc) dialFunc {
 	return func(ctx context.Context, addr string) (net.Conn, error) {
-		stats := RequestStats{Version: unknownVersion, Broker: addr, Start: time.Now()}
+		stats := RequestStats{Version: unknownVersion, Broker: addr, ClientID: clientID, Start: time.Now()}
 		nc, err := dial(ctx, addr)
 		if err != nil {
 			stats.Duration, stats.Err = time.Since(stats.Start), err
@@ -36,6 +36,7 @@ func (c *Conn) observeExchange(ctx context.Context, out outgoing, frame []byte, 
 		API:      apiName(out.name),
 		Version:  out.version,
 		Broker:   c.addr,
+		ClientID: c.header.ClientId.Value,
 		Start:    c.lastUsed,
 		Duration: time.Since(c.lastUsed),
 	}

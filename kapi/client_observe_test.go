@@ -110,6 +110,22 @@ func TestClientObservesLookupsAndRetries(t *testing.T) {
 		"Heartbeat v4 3ms at memory:2")
 }
 
+func TestClientObservesItsID(t *testing.T) {
+	n := newNetwork()
+	n.down[0].Store(true)
+	config := n.config()
+	config.ClientID = "billing"
+
+	_, seen := connectObserved(t, config)
+
+	seen.want(t, " v-1 failed at memory:0", "ApiVersions v5 at memory:1")
+	for _, s := range seen.stats() {
+		if s.ClientID != "billing" {
+			t.Errorf("got %+v, want the ClientID billing", s)
+		}
+	}
+}
+
 func TestClientObservesInterruptedRequest(t *testing.T) {
 	for name, want := range map[string]error{"timeout": os.ErrDeadlineExceeded, "cancellation": context.Canceled} {
 		t.Run(name, func(t *testing.T) {

@@ -24,6 +24,11 @@ type RequestStats struct {
 	Version int16
 	// Broker is the address that a client has dialed. It is empty on a server.
 	Broker string
+	// ClientID is the client ID in the request's header. If a client could not connect, it is the
+	// ID that the client would have sent. It is empty if a server could not decode the header.
+	// A client can choose any text of up to 32,767 bytes, so on a server, ClientID is neither
+	// a safe label nor proof of identity.
+	ClientID string
 
 	// Start is when a client began to write the request or to dial, or when a server had read
 	// the request.
@@ -46,8 +51,13 @@ type RequestStats struct {
 	// item, such as a partition.
 	Code kerror.Code
 	// Err is why the request failed without a valid response, such as a network error, a malformed
-	// message or a handler's panic. An error code in a response does not set Err. Its text can
-	// include a handler's error or a broker's message.
+	// message or a handler's panic. Its text can include a handler's error or a broker's message.
+	// An error code alone never sets Err, even if a server closes the connection to report that
+	// a Produce request with Acks 0 has failed.
+	//
+	// On a server, Err matches [context.Canceled] if the request failed because its client had
+	// disconnected. That is routine, as when a consumer stops during a long poll. A handler that
+	// gives up for that reason should return the error of its context.
 	Err error
 }
 

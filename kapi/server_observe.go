@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
@@ -17,9 +18,19 @@ var (
 
 // An observation collects the stats of a request while it is served. It is nil without Server.Observe.
 type observation struct {
-	stats  RequestStats
-	served bool // there is a response, even if the client expects none
+	stats RequestStats
+	stage requestStage
 }
+
+// A requestStage says how far a server has come with a request, and so what an error means.
+type requestStage int
+
+const (
+	stageReceived requestStage = iota
+	stageHandled               // there is a response
+	stageWithheld              // the client gets no response; an error only repeats its code
+	stageEncoded               // an error comes from writing the response
+)
 
 // observe calls serve for the request in frame, and then s.Observe, even if serve panics.
 func (s *Server) observe(ctx context.Context, frame []byte, serve func(*observation) error) error {
@@ -62,19 +73,41 @@ func (s *Server) identify(frame []byte) (api string, version int16) {
 	return apiName(info.Name), version
 }
 
+// setHeader must be called before the handler, which may change h.
+func (o *observation) setHeader(h *RequestHeader) {
+	if o == nil {
+		return
+	}
+
+	// A bare SASL token can decode as a header, with part of the password as its client ID.
+	// Text in place of the version reads as a number outside 0 to 255.
+	mayBeToken := o.stats.Version == unknownVersion && uint16(h.RequestApiVersion) > 255
+	if !mayBeToken {
+		o.stats.ClientID = strings.Clone(h.ClientId.Value) // it can be part of a copy of the frame
+	}
+}
+
 // setResponse must be called before Server.Lock is released, because resp may alias shared data.
 func (o *observation) setResponse(resp kwire.Message) {
 	if o != nil {
-		o.served = true
+		o.stage = stageHandled
 		o.stats.setResponse(resp)
+	}
+}
+
+func (o *observation) setWithheld() {
+	if o != nil {
+		o.stage = stageWithheld
 	}
 }
 
 // setReply must be called before out is sent, which consumes its parts.
 func (o *observation) setReply(out reply) {
-	if o == nil {
+	if o == nil || out.isEmpty() {
 		return
 	}
+
+	o.stage = stageEncoded
 	o.stats.ResponseBytes = len(out.whole)
 	for _, part := range out.parts {
 		o.stats.ResponseBytes += len(part)
@@ -85,14 +118,25 @@ func (o *observation) setReply(out reply) {
 func (o *observation) finish(err error) RequestStats {
 	stats := o.stats
 	stats.Duration = time.Since(stats.Start)
-	switch malformed, _ := err.(*kwire.Error); {
-	case malformed != nil && stats.Version == unknownVersion:
-		// The frame may be a bare SASL token, and the details would quote some of it as a length.
-		stats.Err = malformed.Err
-	case err != nil:
-		stats.ResponseBytes, stats.Err = 0, err
-	case !o.served:
-		stats.Err = errDropped
+	stats.Err = o.failure(err)
+	if stats.Err != nil {
+		stats.ResponseBytes = 0
 	}
 	return stats
+}
+
+// failure returns RequestStats.Err for a request that has ended with err, which may be nil.
+func (o *observation) failure(err error) error {
+	switch malformed, _ := err.(*kwire.Error); {
+	case malformed != nil && o.stats.Version == unknownVersion:
+		// The frame may be a bare SASL token, and the details would quote some of it as a length.
+		return malformed.Err
+	case o.stage == stageReceived && err == nil:
+		return errDropped
+	case o.stage == stageWithheld:
+		return nil
+	case o.stage == stageEncoded && isDisconnect(err):
+		return withCause(context.Canceled, err)
+	}
+	return err
 }

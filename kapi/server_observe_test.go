@@ -104,7 +104,7 @@ func TestServerObservesEachRequestOnce(t *testing.T) {
 		"panic":              {heartbeatFrame("panic"), "Heartbeat v4 failed"},
 		"failed partition":   {produce(1), "Produce v9 INVALID_RECORD"},
 		"Acks 0":             {frameToAnswer(new(kafka.ProduceRequest), 9), "Produce v9"},
-		"failed Acks 0":      {produce(0), "Produce v9 INVALID_RECORD failed"},
+		"failed Acks 0":      {produce(0), "Produce v9 INVALID_RECORD"},
 		"ApiVersions":        {frameToAnswer(kafka.NewApiVersionsRequest(), 0), "ApiVersions v0"},
 		"future ApiVersions": {frameWithoutBody(kafka.KeyApiVersions, 99), "ApiVersions v-1 UNSUPPORTED_VERSION"},
 		"no handler":         {frameToAnswer(kafka.NewListGroupsRequest(), 0), "ListGroups v0 UNSUPPORTED_VERSION"},
@@ -188,6 +188,53 @@ func TestServerObservesFailedWrite(t *testing.T) {
 
 	if got := seen.await(t, 1); !errors.Is(got.Err, io.ErrClosedPipe) || got.ResponseBytes != 0 {
 		t.Errorf("got %+v, want the error of the write, and no response", got)
+	}
+	wantError(t, seen.await(t, 1).Err, context.Canceled)
+}
+
+// A gateway's handler fails with io.EOF if its own connection to a broker breaks.
+func TestServerObservesNoDisconnectInHandlersError(t *testing.T) {
+	s, seen := newObservedServer()
+	kapi.Handle(s, func(*header, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error { return io.EOF })
+
+	waysToServe["Start"](t, s, heartbeatFrame("g"))
+
+	if err := seen.await(t, 1).Err; !errors.Is(err, io.EOF) || errors.Is(err, context.Canceled) {
+		t.Errorf("Err = %v, want only io.EOF", err)
+	}
+}
+
+func TestServerObservesClientID(t *testing.T) {
+	const (
+		correlationID = "\x00\x00\x00\x01"
+		billing       = correlationID + "\x00\x07billing"
+	)
+	// Each frame starts with the API key and the version. ListGroups, key 16, has no body in version 0.
+	tests := map[string]struct{ frame, want string }{
+		"handler changes it": {"\x00\x10\x00\x00" + billing, "billing"},
+		"no handler":         {"\x00\x12\x00\x00" + billing, "billing"},
+		"malformed body":     {"\x00\x10\x00\x00" + billing + "excess", "billing"},
+		"unknown version":    {"\x00\x10\x00\x63" + billing + "\x00", "billing"},
+		"null":               {"\x00\x10\x00\x00" + correlationID + "\xff\xff", ""},
+		"header lacks tags":  {"\x00\x10\x00\x03" + billing, ""},
+		"raw SASL token":     {"\x00unknown\x00" + strings.Repeat("secret", 30), ""},
+	}
+	for name, test := range tests {
+		t.Run(name, func(t *testing.T) {
+			s, seen := newObservedServer()
+			kapi.Handle(s, func(h *header, _ *kafka.ListGroupsRequest, _ *kafka.ListGroupsResponse) error {
+				h.ClientId = kwire.StringOf("gateway")
+				return nil
+			})
+			frame := []byte(test.frame)
+
+			s.Answer(frame)
+			clear(frame) // the ID must not alias it
+
+			if got := seen.await(t, 1).ClientID; got != test.want {
+				t.Errorf("ClientID = %q, want %q", got, test.want)
+			}
+		})
 	}
 }
 

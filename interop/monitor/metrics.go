@@ -4,6 +4,7 @@ package monitor
 
 import (
 	"context"
+	"errors"
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promauto"
@@ -27,17 +28,25 @@ func Metrics(registry prometheus.Registerer, prefix string) func(context.Context
 		Namespace: prefix,
 		Name:      "request_duration_seconds",
 		Help:      "Time from a request to its response.",
+		Buckets:   prometheus.ExponentialBuckets(100e-6, 2.5, 15), // 100 µs to 37 s
 	}, []string{"api", "broker"})
 
 	return func(_ context.Context, s kapi.RequestStats) {
-		outcome := s.Code.String()
-		if s.Err != nil {
-			outcome = "FAILED" // the error's text would create a time series for each failure
-		}
-		requests.WithLabelValues(s.API, s.Broker, outcome).Inc()
+		requests.WithLabelValues(s.API, s.Broker, outcome(s)).Inc()
 		requestBytes.WithLabelValues(s.API, s.Broker).Add(float64(s.RequestBytes))
 		responseBytes.WithLabelValues(s.API, s.Broker).Add(float64(s.ResponseBytes))
 		throttle.WithLabelValues(s.API, s.Broker).Add(s.Throttle.Seconds())
 		duration.WithLabelValues(s.API, s.Broker).Observe(s.Duration.Seconds())
 	}
+}
+
+// outcome returns the label "error". The text of s.Err would create a time series for each failure.
+func outcome(s kapi.RequestStats) string {
+	switch {
+	case errors.Is(s.Err, context.Canceled):
+		return "CANCELED" // routine: the client has disconnected, or has canceled its call
+	case s.Err != nil:
+		return "FAILED"
+	}
+	return s.Code.String()
 }

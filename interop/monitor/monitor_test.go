@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/prometheus/client_golang/prometheus"
@@ -84,6 +85,29 @@ func TestScrape(t *testing.T) {
 				t.Fatalf("the page lacks %s\n%s", want, page)
 			}
 		}
+	}
+}
+
+func TestLabelsAndBuckets(t *testing.T) {
+	for name, test := range map[string]struct {
+		stats kapi.RequestStats
+		want  string
+	}{
+		"code":         {kapi.RequestStats{Code: kerror.InvalidRecord}, `error="INVALID_RECORD"} 1`},
+		"failure":      {kapi.RequestStats{Err: io.EOF}, `error="FAILED"} 1`},
+		"disconnect":   {kapi.RequestStats{Err: fmt.Errorf("Fetch v12: %w", context.Canceled)}, `error="CANCELED"} 1`},
+		"fast request": {kapi.RequestStats{Duration: 50 * time.Microsecond}, `le="0.0001"} 1`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			registry, page := prometheus.NewRegistry(), httptest.NewRecorder()
+
+			monitor.Metrics(registry, "kafka")(t.Context(), test.stats)
+			promhttp.HandlerFor(registry, promhttp.HandlerOpts{}).ServeHTTP(page, httptest.NewRequest("GET", "/", nil))
+
+			if !strings.Contains(page.Body.String(), test.want) {
+				t.Errorf("the page lacks %s\n%s", test.want, page.Body)
+			}
+		})
 	}
 }
 
