@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Prepares a release in the working tree, and prints the commands that publish it.
+# Prepares a release in the working tree, and prints the commands that check and publish it.
 # make release VERSION=v0.1.0 runs this script; see "Releasing" in internal/README.md.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
@@ -78,10 +78,14 @@ trap - EXIT
 
 cat <<EOF
 
-Prepared $version. Review the changes, and then publish it:
+Prepared $version. Review the changes, and then commit, tag and check them:
 
 	git add -A
 	git commit -m "Release $version"
 	git tag $version
+	make releasecheck
+
+If the check fails, see "Releasing" in internal/README.md. If it passes, publish the release, which you cannot undo:
+
 	git push --atomic origin HEAD $version
 EOF
