@@ -99,7 +99,7 @@ func blockedError(dir *directory, names []string) error {
 // the file system ignores case, another file.
 func (p *plan) checkNames() error {
 	taken := map[string]string{}
-	for name := range p.dir.modes {
+	for _, name := range slices.Sorted(maps.Keys(p.dir.modes)) {
 		if _, isRemoved := slices.BinarySearch(p.result.Removed, name); !isRemoved {
 			taken[strings.ToLower(name)] = name
 		}
