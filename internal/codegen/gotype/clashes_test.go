@@ -26,6 +26,9 @@ func TestNameClashes(t *testing.T) {
 `, kind, kind, strings.ToLower(kind))
 	}
 
+	const removedRequest = `-- PingRequest.json --
+{ "name": "PingRequest", "type": "request", "apiKey": 1, "validVersions": "none" }
+`
 	item := `{ "name": "Items", "type": "[]Item", "versions": "0", ` +
 		`"fields": [ { "name": "N", "type": "int8", "versions": "0" } ] }`
 	for _, test := range []struct {
@@ -47,6 +50,9 @@ func TestNameClashes(t *testing.T) {
 			[]string{"PingRequest.json:1:11: Go name KeyPing of the API key of PingRequest is already used by message KeyPing " +
 				"(declared at KeyPing.json:1:27) [go-name-clash]"}},
 		{"-- Keys.json --\n{ \"type\": \"data\", \"name\": \"Keys\", \"validVersions\": \"none\" }\n", nil}, // no code is generated for it
+		{data("KeyPing", "") + removedRequest,
+			[]string{"PingRequest.json:1:11: Go name KeyPing of the API key of PingRequest is already used by message KeyPing " +
+				"(declared at KeyPing.json:1:27) [go-name-clash]"}},
 		{data("AB", "") + data("Ab", ""),
 			[]string{"Ab.json:1:27: file ab.go of message Ab is already used by message AB [go-file-clash]"}},
 		{data("Doc", ""),
