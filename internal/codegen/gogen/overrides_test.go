@@ -32,6 +32,16 @@ func TestOverrides(t *testing.T) {
 	}
 }
 
+func TestFirstUnusedOverrideIsReported(t *testing.T) {
+	overrides := map[string]string{"own.tmpl": `{{define "c"}}x{{end}}{{define "a"}}x{{end}}{{define "b"}}x{{end}}`}
+	for range 20 { // the order of a map varies
+		_, err := newRenderer(overrides)
+		if err == nil || !strings.Contains(err.Error(), `template "a" does not replace`) {
+			t.Fatalf(`newRenderer returned %v, want an error about "a"`, err)
+		}
+	}
+}
+
 const taggedStruct = `-- Job.json --
 {"type": "data", "name": "Job", "validVersions": "0", "flexibleVersions": "0+", "fields": [
 	{"name": "Owner", "type": "Owner", "versions": "0+", "taggedVersions": "0+", "tag": 0, "fields": [

@@ -43,7 +43,11 @@ func (o *output) enforceLimit() {
 	}
 
 	list := slices.SortedFunc(maps.Keys(o.open), func(a, b *conversation) int {
-		return cmp.Or(b.held-a.held, cmp.Compare(a.sides[0].address, b.sides[0].address))
+		return cmp.Or(
+			b.held-a.held,
+			cmp.Compare(a.sides[0].address, b.sides[0].address),
+			cmp.Compare(a.sides[1].address, b.sides[1].address),
+		)
 	})
 	n := 0
 	for ; n < len(list) && o.held > o.limit/2; n++ {

@@ -26,8 +26,8 @@ func (c *Catalog) Containers(m *model.Message) []string {
 
 	switch m.Type {
 	case model.CoordinatorKey, model.CoordinatorValue:
-		for topic, name := range coordinatorTopics {
-			set := c.SetWith(name)
+		for _, topic := range slices.Sorted(maps.Keys(coordinatorTopics)) {
+			set := c.SetWith(coordinatorTopics[topic])
 			switch {
 			case set == nil || set.Message(m.Name) != m:
 			case m.Type == model.CoordinatorKey:
@@ -37,8 +37,8 @@ func (c *Catalog) Containers(m *model.Message) []string {
 			}
 		}
 	case model.Metadata:
-		for topic, name := range metadataTopics {
-			if set := c.SetWith(name); set != nil && set.Message(m.Name) == m {
+		for _, topic := range slices.Sorted(maps.Keys(metadataTopics)) {
+			if set := c.SetWith(metadataTopics[topic]); set != nil && set.Message(m.Name) == m {
 				list = append(list,
 					"values of records in "+topic+", after the version of the frame, their type and version (varints)")
 			}
