@@ -61,6 +61,45 @@ func TestFieldsThatAreErrorCodes(t *testing.T) {
 	}
 }
 
+func TestErrorsOfTruncatedResponses(t *testing.T) {
+	c := catalog(t)
+	start := number(100) + number(1) // the size and the correlation ID
+	tests := []struct {
+		name, response string
+		wholeOnly      bool
+		want           []summary.Error
+	}{
+		{
+			name:     "after_the_code",
+			response: start + "\x00\x10",
+			want:     []summary.Error{{API: "ListGroups", Code: 16, Name: "NOT_COORDINATOR", Count: 1}},
+		},
+		{name: "within_the_code", response: start + "\xff"},
+		{name: "no_error", response: start + "\x00\x00"},
+		{name: "whole_only", response: start + "\x00\x10", wholeOnly: true},
+	}
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			s := summary.New(c, func(text string) { t.Errorf("unexpected note: %s", text) })
+			s.WholeOnly = test.wholeOnly
+
+			err := s.Call(&capture.Call{
+				APIKey:          16,
+				Message:         c.Message("ListGroupsRequest"),
+				PartialResponse: []byte(test.response),
+				Outcome:         capture.Missing,
+			})
+			if err != nil {
+				t.Fatal(err)
+			}
+
+			if diff := cmp.Diff(test.want, s.Report().Errors); diff != "" {
+				t.Errorf("errors (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
 // jobCatalog returns Kafka's schemas and an API whose response has only the given field.
 func jobCatalog(t *testing.T, field, typ string) *layout.Catalog {
 	t.Helper()
