@@ -2,6 +2,7 @@ package site
 
 import (
 	"bytes"
+	"encoding/base64"
 	"encoding/json"
 	"fmt"
 	"html/template"
@@ -46,9 +47,14 @@ type messagePart struct {
 // page returns the page about s.
 func (s *subject) page(catalog *layout.Catalog, set string) ([]byte, error) {
 	p := page{Title: s.name, Set: set, About: summaryOf(s.messages[0])}
-	latest := layout.LatestStable(s.messages[0])
+	latest := layout.LatestStable(s.messagesIn(s.versions().High)[0])
 	for version := s.versions().Low; version <= s.versions().High; version++ {
-		one, err := catalog.ExamplePage(s.name, s.messages, version, layout.Options{})
+		messages := s.messagesIn(version)
+		if len(messages) == 0 {
+			continue
+		}
+
+		one, err := catalog.ExamplePage(s.name, messages, version, layout.Options{})
 		if err != nil {
 			return nil, err
 		}
@@ -226,7 +232,7 @@ func defaultText(f *model.Field) string {
 	case model.String:
 		v = f.Default.String
 	case model.UUID:
-		v = fmt.Sprintf("%x", f.Default.UUID)
+		v = base64.RawURLEncoding.EncodeToString(f.Default.UUID[:])
 	case model.Bytes, model.Array, model.StructKind, model.Records:
 		v = ""
 	default:
