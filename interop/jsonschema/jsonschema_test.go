@@ -87,10 +87,18 @@ func TestAcceptsLooseValues(t *testing.T) {
 
 func TestRejectsCommonErrors(t *testing.T) {
 	validator := compile(t)
+	check(t, validator.Validate(plain(parse(t, []byte(sample)).Root)))
+
 	tests := []struct{ name, old, new string }{
 		{"missing key", `"validVersions": "0-1",`, ``},
-		{"unknown key", `"mapKey"`, `"mapkey"`},
+		{"unknown field key", `"mapKey"`, `"mapkey"`},
+		{"unknown message key", `"listeners"`, `"listener"`},
+		{"unknown struct key", `"fields": []`, `"field": []`},
+		{"listener", `"listeners": null`, `"listeners": ["brokers"]`},
+		{"entity type", `"entityType": null`, `"entityType": "topic"`},
 		{"field type", `"string"`, `"int23"`},
+		{"integer without a size", `"string"`, `"int"`},
+		{"range without an end", `"versions": "0+"`, `"versions": "1-"`},
 		{"field name", `"Text"`, `"wait_ms"`},
 		{"open validVersions", `"0-1"`, `"0+"`},
 		{"closed taggedVersions", `"1+"`, `"1-2"`},
