@@ -317,6 +317,7 @@ func TestSecured(t *testing.T) {
 		}
 	}
 
+	t.Run("Observe", func(t *testing.T) { testObserve(t, config) })
 	testIdle(t, config)
 	testDelegationToken(t, config)
 	testWithheldConfig(t, broker.Internal, config)
