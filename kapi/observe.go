@@ -13,8 +13,8 @@ import (
 // passed to [Config.Observe] and [Server.Observe]. Later releases may add fields.
 //
 // It contains neither the request nor the response, so logging it reveals no credentials or
-// records. API, Version, Broker and Code have few possible values, whatever a server's clients
-// send, so you can use them as labels of metrics.
+// records, unless a handler's error quotes them. API, Version, Broker and Code have few possible
+// values, whatever a server's clients send, so you can use them as labels of metrics.
 type RequestStats struct {
 	// API is the name of the request's API, such as "Metadata". It is empty if a client could
 	// not connect, or if a server could not read the frame or does not know its API key.
@@ -57,7 +57,8 @@ type RequestStats struct {
 	//
 	// On a server, Err matches [context.Canceled] if the request failed because its client had
 	// disconnected. That is routine, as when a consumer stops during a long poll. A handler that
-	// gives up for that reason should return the error of its context.
+	// gives up for that reason should return the error of its context. Err also matches if a
+	// handler returns that error for another reason, as after [Server.Close].
 	Err error
 }
 

@@ -14,7 +14,7 @@
 //	var e *kerror.Error
 //	if errors.As(err, &e) && e.Code.Retriable() { ... }
 //
-// [Codes] lists all codes, and [Lookup] finds one by name. [Register] names a
+// [Codes] lists Kafka's codes, and [Lookup] finds one by name. [Register] names a
 // code that Kafka 4.4 lacks.
 //
 // The names add 7 KB to a program that prints messages. The longer descriptions

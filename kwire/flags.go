@@ -9,9 +9,9 @@ const (
 	//
 	// If you later decode into the same message without this flag, call SetDefaults first.
 	// Otherwise Decode can keep a string whose value is unchanged, and that string still
-	// aliases the earlier input. You can skip SetDefaults if the new input has
-	// overwritten the earlier one in place, in a slice with the same start and capacity,
-	// because Decode replaces a string that points into that slice's memory.
+	// aliases the earlier input. You can skip SetDefaults if every input of the message
+	// is in one buffer, with the same start and capacity, because Decode replaces a string
+	// that points into the memory of its input.
 	AliasStrings DecodeFlags = 1 << iota
 	// Lenient accepts everything that Kafka's own classes accept:
 	//
