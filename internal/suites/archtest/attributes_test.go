@@ -17,7 +17,7 @@ func TestGeneratedFilesAreMarked(t *testing.T) {
 	cmd.Dir = "../../.."
 	list, err := cmd.Output()
 	if err != nil {
-		t.Skip("needs a git checkout")
+		t.Skip("needs a checkout that git can read")
 	}
 
 	cmd = exec.Command("git", "check-attr", "--stdin", "linguist-generated")

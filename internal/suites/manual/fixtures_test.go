@@ -71,8 +71,15 @@ func withPath(env []string, dir string) []string {
 	return append(slices.Clip(env), "PATH="+dir+string(filepath.ListSeparator)+os.Getenv("PATH"))
 }
 
+// build builds a program of the checkout. Because it replaces the user's bin/kgen, it does as make does,
+// and omits the revision only if git refuses to read the checkout.
 func (f *fixtures) build(output, pkg string) error {
-	out, err := exec.Command("go", "-C", f.root, "build", "-o", output, pkg).CombinedOutput()
+	args := []string{"-C", f.root, "build", "-o", output}
+	if err := exec.Command("go", "-C", f.root, "list", "-find", pkg).Run(); err != nil {
+		args = append(args, "-buildvcs=false")
+	}
+
+	out, err := exec.Command("go", append(args, pkg)...).CombinedOutput()
 	if err != nil {
 		return fmt.Errorf("go build %s: %w\n%s", pkg, err, out)
 	}
