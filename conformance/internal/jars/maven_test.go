@@ -30,3 +30,32 @@ func TestMavenRunsOneAtATime(t *testing.T) {
 	}
 	all.Wait()
 }
+
+func TestOneRunOfMavenFetchesAllReleases(t *testing.T) {
+	dir := t.TempDir()
+	t.Chdir(dir)
+	t.Setenv("HOME", dir)
+	t.Setenv("XDG_CACHE_HOME", dir)
+	t.Setenv("KGEN_KAFKA_JARS", "")
+	t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
+	const failsWhenRepeated = `#!/bin/sh -e
+mkdir started
+cd work/partial-*
+for version in $(sed -n 's|.*<version>\(.*\)</version></artifactItem>|\1|p' pom.xml); do
+	: >kafka-clients-$version.jar
+done
+`
+	if err := os.WriteFile(filepath.Join(dir, "mvn"), []byte(failsWhenRepeated), 0o755); err != nil {
+		t.Fatal(err)
+	}
+
+	for _, release := range Releases() {
+		path, err := Fetch("work", "kafka-clients", release)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err := os.Stat(path); err != nil {
+			t.Error(err)
+		}
+	}
+}
