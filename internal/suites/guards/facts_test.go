@@ -19,11 +19,7 @@ func TestUnusedFactsCostNothing(t *testing.T) {
 		t.Skip("starts the go command")
 	}
 
-	facts, err := filepath.Abs("../../../gen/kafka/facts.go")
-	if err != nil {
-		t.Fatal(err)
-	}
-	overlay := overlaid(t, facts, []byte("package kafka\n"))
+	overlay := overlaid(t, map[string]string{"facts.go": emptyFile})
 
 	for _, program := range []string{"onemessage", "oneframe"} {
 		with, without := build(t, program), build(t, program, overlay)
@@ -36,20 +32,31 @@ func TestUnusedFactsCostNothing(t *testing.T) {
 	}
 }
 
-// overlaid returns the flag that makes a build use other content for a file.
-func overlaid(t *testing.T, file string, content []byte) string {
+const (
+	kafkaDir  = "../../../gen/kafka/"
+	emptyFile = "package kafka\n"
+)
+
+// overlaid returns the flag that makes a build use other contents for the named files of package kafka.
+func overlaid(t *testing.T, contents map[string]string) string {
 	t.Helper()
-	other := filepath.Join(t.TempDir(), "other.go")
-	overlay := filepath.Join(t.TempDir(), "overlay.json")
-	replace, err := json.Marshal(map[string]map[string]string{"Replace": {file: other}})
+	dir := t.TempDir()
+	replace := map[string]string{}
+	for name, content := range contents {
+		other := filepath.Join(dir, name)
+		if err := os.WriteFile(other, []byte(content), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		replace[kafkaDir+name] = other
+	}
+
+	text, err := json.Marshal(map[string]map[string]string{"Replace": replace})
 	if err != nil {
 		t.Fatal(err)
 	}
-
-	for name, content := range map[string][]byte{other: content, overlay: replace} {
-		if err := os.WriteFile(name, content, 0o644); err != nil {
-			t.Fatal(err)
-		}
+	overlay := filepath.Join(dir, "overlay.json")
+	if err := os.WriteFile(overlay, text, 0o644); err != nil {
+		t.Fatal(err)
 	}
 	return "-overlay=" + overlay
 }
