@@ -13,7 +13,8 @@ import (
 	"github.com/kgen-go/kgen/internal/testing/gitrepo"
 )
 
-// A machine has its own files, module cache and Go settings. It shares the build cache, to save time.
+// A machine has its own files and, unless it is local, its own module cache and Go settings.
+// It shares the build cache, to save time.
 type machine struct {
 	t       *testing.T
 	home    string
@@ -44,6 +45,14 @@ func newMachine(t *testing.T, host string) *machine {
 		"GIT_ALLOW_PROTOCOL=file:https", "GIT_CONFIG_COUNT=1",
 		"GIT_CONFIG_KEY_0=url."+gitrepo.FileURL(host)+"/.insteadOf", "GIT_CONFIG_VALUE_0=https://git.example.com/",
 	)}
+}
+
+// newLocalMachine returns a machine with the user's module cache and Go settings, for tests that publish nothing.
+// With a module cache in another directory, go tool would compile kgen and its dependencies again.
+func newLocalMachine(t *testing.T) *machine {
+	t.Helper()
+	skipWithout(t, "bash")
+	return &machine{t: t, home: t.TempDir(), env: append(gitrepo.Isolated(t, os.Environ()), "GOWORK=")}
 }
 
 // erase deletes the machine's files, including its module cache and what go env -w has set.

@@ -24,7 +24,7 @@ func TestModfileWithClone(t *testing.T) {
 		t.Fatal(err)
 	}
 	setup := strings.Replace(blockWith(t, "setup.md", "cp go.mod kgen.mod"), "clone=../kgen", "clone='"+clone+"'", 1)
-	m := newMachine(t, t.TempDir())
+	m := newLocalMachine(t)
 	m.env = append(m.env, "GOARCH=") // go generate runs the tools that it builds
 	followModfile(t, m, clone, setup)
 }
