@@ -20,5 +20,5 @@ func TestTagGaps(t *testing.T) {
 	must(t, os.CopyFS(dir, os.DirFS("testdata/taggaps")))
 
 	// The generated test would need vectors, which Kafka's classes cannot write for this schema.
-	t.Log(mustRun(t, dir, "go", "test", "-trimpath", "-vet=off", "-count=1", "-v", "-run", "^TestTagGaps", "."))
+	t.Log(mustRun(t, dir, "go", "test", "-vet=off", "-count=1", "-v", "-run", "^TestTagGaps", "."))
 }
