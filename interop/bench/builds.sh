@@ -12,7 +12,7 @@ cd "$work"
 kmsg=github.com/twmb/franz-go/pkg/kmsg
 ten=$(grep -o 'ApiVersions,Metadata,[^`]*,OffsetFetch' "$root/docs/performance.md")
 
-go build -C "$root" -o "$work/kgen" ./cmd/kgen
+go build -C "$root" -buildvcs=false -o "$work/kgen" ./cmd/kgen
 cat "$root/go.sum" "$root/interop/go.sum" >go.sum
 cat >go.mod <<EOF
 module example.com/builds

@@ -17,8 +17,8 @@ func TestRoundTripWithJSONFlag(t *testing.T) {
 	root, err := filepath.Abs("../..")
 	must(t, err)
 	dir := t.TempDir()
-	kgen := filepath.Join(dir, "kgen.exe")                // Windows needs the extension
-	run(t, root, "go", "build", "-o", kgen, "./cmd/kgen") // the main module has kgen's dependencies
+	kgen := filepath.Join(dir, "kgen.exe")                                   // Windows needs the extension
+	run(t, root, "go", "build", "-buildvcs=false", "-o", kgen, "./cmd/kgen") // the main module has kgen's dependencies
 
 	replacements := map[string]string{}
 	for _, p := range messages.Packages {

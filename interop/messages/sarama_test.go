@@ -87,7 +87,7 @@ func saramaEcho(t *testing.T) string {
 	goCommand(t, "mod", "edit", "-replace="+sarama+"="+copied, modfile)
 
 	program := filepath.Join(temp, "saramaecho")
-	goCommand(t, "build", "-modfile="+modfile, "-o", program, "./testdata/saramaecho")
+	goCommand(t, "build", "-buildvcs=false", "-modfile="+modfile, "-o", program, "./testdata/saramaecho")
 	return program
 }
 

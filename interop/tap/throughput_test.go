@@ -20,7 +20,7 @@ import (
 // tap. If taskset is installed, socat and kgen run on one core.
 func BenchmarkThroughput(b *testing.B) {
 	kgen := filepath.Join(b.TempDir(), "kgen")
-	build := exec.Command("go", "build", "-o", kgen, "./cmd/kgen")
+	build := exec.Command("go", "build", "-buildvcs=false", "-o", kgen, "./cmd/kgen")
 	build.Dir = filepath.Join("..", "..")
 	if out, err := build.CombinedOutput(); err != nil {
 		b.Fatalf("%v\n%s", err, out)
