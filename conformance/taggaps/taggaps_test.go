@@ -39,7 +39,7 @@ func TestFork(t *testing.T) {
 		tool, err := java.Command(t.Context(), "128m", "TagTool")
 		check(t, err)
 
-		check(t, module.Go(append([]string{"test", ".", "-run", "^TestClasses$", "-args", "--"}, tool.Args...)...))
+		check(t, module.Go(append([]string{"test", "-vet=off", ".", "-run", "^TestClasses$", "-args", "--"}, tool.Args...)...))
 	})
 
 	t.Run("broker", func(t *testing.T) {
@@ -47,7 +47,7 @@ func TestFork(t *testing.T) {
 		check(t, err)
 		defer c.Stop()
 
-		check(t, module.Go("test", ".", "-run", "^TestBroker$", "-broker", c.Brokers[0].Addr))
+		check(t, module.Go("test", "-vet=off", ".", "-run", "^TestBroker$", "-broker", c.Brokers[0].Addr))
 	})
 }
 

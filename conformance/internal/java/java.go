@@ -240,8 +240,9 @@ func compiled(jars, source string) (string, error) {
 		return "", err
 	}
 	return classes, once(classes, func(dir string) error {
-		// Javac exits before the JVM's optimizing compiler pays off.
-		return run("javac", "-J-XX:TieredStopAtLevel=1", "-cp", jars, "-sourcepath", sourceDir(), "-d", dir, source)
+		// Javac exits before the JVM's optimizing compiler pays off, and no program needs an annotation processor.
+		return run("javac", "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-proc:none",
+			"-cp", jars, "-sourcepath", sourceDir(), "-d", dir, source)
 	})
 }
 
