@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kgen-go/kgen/conformance/internal/kgencmd"
 	_ "github.com/kgen-go/kgen/internal/testing/offline"
 )
 
@@ -39,10 +40,9 @@ func buildTopicLister(t *testing.T) string {
 	source := goBlock(t, "frames.md", "// topics/main.go")
 
 	module := t.TempDir()
-	kgen, program := filepath.Join(module, "kgen.exe"), filepath.Join(module, "topics.exe")
-	run(t, root, "go", "build", "-o", kgen, "./cmd/kgen")
+	program := filepath.Join(module, "topics.exe")
 	run(t, module, "go", "mod", "init", "example.com/app")
-	run(t, module, kgen, strings.Fields(string(initArgs[1]))...)
+	run(t, module, kgencmd.Build(t), strings.Fields(string(initArgs[1]))...)
 
 	must(t, "saving the program", os.WriteFile(filepath.Join(module, "main.go"), []byte(source), 0o644))
 	run(t, module, "go", "build", "-o", program, ".")

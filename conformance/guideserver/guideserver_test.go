@@ -17,6 +17,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kversion"
 
 	"github.com/kgen-go/kgen/conformance/internal/cluster"
+	"github.com/kgen-go/kgen/conformance/internal/kgencmd"
 	_ "github.com/kgen-go/kgen/internal/testing/offline"
 )
 
@@ -97,9 +98,8 @@ func buildBroker(t *testing.T) string {
 
 	module := t.TempDir()
 	check(t, os.CopyFS(filepath.Join(module, "broker"), os.DirFS(root+"/examples/_porting")))
-	run(t, root, "go", "build", "-o", filepath.Join(module, "kgen.exe"), "./cmd/kgen")
 	run(t, module, "go", "mod", "init", "example.com/app")
-	run(t, module, "sh", "-euc", "./kgen.exe "+setup[1])
+	run(t, module, "sh", "-euc", `"$0" `+setup[1], kgencmd.Build(t))
 	run(t, module, "go", "build", "-o", "broker.exe", "./broker")
 
 	if deps := run(t, module, "go", "list", "-deps", "./broker"); strings.Contains(deps, "github.com/kgen-go/kgen") {

@@ -16,6 +16,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/conformance/internal/jars"
+	"github.com/kgen-go/kgen/conformance/internal/kgencmd"
 	"github.com/kgen-go/kgen/internal/compare"
 	_ "github.com/kgen-go/kgen/internal/testing/offline"
 	"github.com/kgen-go/kgen/internal/testing/program"
@@ -52,12 +53,7 @@ func releasesToVet() []string {
 // testdata/table.txt must stay the same. The generated Go must pass go vet.
 func TestTable(t *testing.T) {
 	dir := t.TempDir()
-	kgen := command{t, filepath.Join(dir, "kgen")}
-	build := exec.Command("go", "build", "-o", kgen.path, "./cmd/kgen")
-	build.Dir = "../.."
-	if out, err := build.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
+	kgen := command{t, kgencmd.Build(t)}
 	module, err := program.New(dir)
 	if err != nil {
 		t.Fatal(err)

@@ -2,12 +2,12 @@ package releases_test
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/kgen-go/kgen/conformance/internal/jars"
+	"github.com/kgen-go/kgen/conformance/internal/kgencmd"
 	"github.com/kgen-go/kgen/internal/testing/program"
 )
 
@@ -37,11 +37,7 @@ func main() {
 
 func TestVetFindsWhatAnUpgradeBreaks(t *testing.T) {
 	dir := t.TempDir()
-	kgen := command{t, filepath.Join(dir, "kgen")}
-	if out, err := exec.Command("go", "-C", "../..", "build", "-o", kgen.path, "./cmd/kgen").CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-
+	kgen := command{t, kgencmd.Build(t)}
 	module, err := program.New(dir)
 	if err != nil {
 		t.Fatal(err)

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/conformance/internal/jars"
+	"github.com/kgen-go/kgen/conformance/internal/kgencmd"
 	_ "github.com/kgen-go/kgen/internal/testing/offline"
 )
 
@@ -15,8 +16,7 @@ import (
 // protocol. Wherever the command is, the result must equal a fresh generation.
 func TestMoveToNewRelease(t *testing.T) {
 	const oldJar, newJar = "kafka-clients-3.9.1.jar", "kafka-clients-4.4.0.jar"
-	bin := t.TempDir()
-	runIn(t, "../..", 0, "go", "build", "-o", bin, "./cmd/kgen")
+	bin := filepath.Dir(kgencmd.Build(t))
 	t.Setenv("PATH", bin+string(filepath.ListSeparator)+os.Getenv("PATH"))
 
 	fresh := moduleWithJars(t)
