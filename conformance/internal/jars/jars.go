@@ -81,7 +81,12 @@ func Fetch(dir, artifact, version string) (string, error) {
 			}
 		}
 	}
-	return filepath.Join(dir, name), copyJars(dir, artifact, versions)
+
+	err = copyJars(dir, artifact, versions)
+	if err != nil && len(versions) > 1 { // the cause may be another release
+		err = copyJars(dir, artifact, versions[:1])
+	}
+	return filepath.Join(dir, name), err
 }
 
 // find looks for a jar in dir and in Maven's local repository. Maven would need
