@@ -11,7 +11,7 @@ import (
 
 var (
 	// runsKgen matches a test that builds or starts the command, or calls its pull.
-	runsKgen = regexp.MustCompile(`(\.|\w\+"|kgen)/cmd/kgen"[,)]|\w, "go", "tool", "kgen"|\bPullCommand\b|\bpull\.Run\(`)
+	runsKgen = regexp.MustCompile(`(\.|\w\+"|kgen)/cmd/kgen"[,)]|\w, "go", "tool", "kgen"|\bPullCommand\b|\bpull\.Run\(|\bkgencmd\.Build\(`)
 
 	// importsOffline matches package offline and the helpers that import it.
 	importsOffline = regexp.MustCompile(`/internal/testing/(offline|gitrepo|program)"`)

@@ -52,7 +52,7 @@ func newMachine(t *testing.T, host string) *machine {
 func newLocalMachine(t *testing.T) *machine {
 	t.Helper()
 	skipWithout(t, "bash")
-	return &machine{t: t, home: t.TempDir(), env: append(gitrepo.Isolated(t, os.Environ()), "GOWORK=")}
+	return &machine{t: t, home: t.TempDir(), env: append(gitrepo.Isolated(t, os.Environ()), "GOWORK=", "GOSUMDB=off")}
 }
 
 // erase deletes the machine's files, including its module cache and what go env -w has set.
