@@ -26,6 +26,10 @@ func TestMain(m *testing.M) {
 	defer os.RemoveAll(sitesDir)
 
 	m.Run()
+
+	if err := closeBrowser(); err != nil {
+		log.Printf("closing the browser: %v", err)
+	}
 }
 
 // buildSite returns the directory of a site, which the caller must not change.
