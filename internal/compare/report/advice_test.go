@@ -36,6 +36,14 @@ func TestProgramThatFollowsTheAdviceEncodesEveryVersion(t *testing.T) {
 				{"name": "Id", "type": "int32", "versions": "1+"},
 				{"name": "Rack", "type": "string", "versions": "2+"}]}`,
 		},
+		"later_field_in_a_successor": {
+			oldVersions: "0",
+			oldFields:   `{"name": "Peer", "type": "int32", "versions": "0+", "ignorable": true}`,
+			newVersions: "0-2",
+			newFields: `{"name": "Peer", "type": "int32", "versions": "0", "ignorable": true},
+				{"name": "Peers", "type": "[]Host", "versions": "1+", "ignorable": true, "fields": [
+					{"name": "Port", "type": "int32", "versions": "2+", "default": "-1"}]}`,
+		},
 		"lost_field_with_a_default": {
 			oldVersions: "0",
 			oldFields:   `{"name": "ReplicaId", "type": "int32", "versions": "0+", "default": "-1"}`,
@@ -85,7 +93,7 @@ func pingPackage(t *testing.T, versions, fields string) *upgrade.Package {
 // followReport upgrades a program that sends the named message. It returns the versions that the report offers to pin.
 func followReport(t *testing.T, from, to *upgrade.Package, side gogen.Side, sent string) model.Versions {
 	t.Helper()
-	r := reader{t: t, program: programFor(message(from, sent)), message: message(to, sent), side: side, pin: model.None}
+	r := reader{t: t, program: programFor(message(from, sent)), message: message(to, sent), pin: model.None}
 	if err := r.encode(message(from, sent)); err != nil {
 		t.Fatalf("the program fails before the upgrade: %v", err)
 	}
@@ -111,7 +119,6 @@ type reader struct {
 	program
 	t       *testing.T
 	message *model.Message
-	side    gogen.Side
 	pin     model.Versions
 }
 
@@ -181,7 +188,8 @@ func (r *reader) followLoss(advice, item string) {
 	}
 }
 
-// set makes the program assign a new field. If the field has a struct, the program fills in that too.
+// set makes the program assign a new field. If the field has a struct, the program also sets all fields
+// in it, unless the report says otherwise.
 func (r *reader) set(name string, versions model.Versions) {
 	how := r.rule(name)
 	how.setIn, how.advised = versions, true
@@ -192,20 +200,10 @@ func (r *reader) set(name string, versions model.Versions) {
 		}
 		inner := d.Field.Type.Inner()
 		for _, f := range inner.Fields {
-			r.fillIn(r.rule(gotype.StructName(r.message.Name, inner.Name)+"."+gotype.FieldName(f.Name)), f, inner)
+			if how := r.rule(gotype.StructName(r.message.Name, inner.Name) + "." + gotype.FieldName(f.Name)); !how.advised {
+				how.setIn = model.Versions{Low: 0, High: model.MaxVersion}
+			}
 		}
-	}
-}
-
-// fillIn makes the program assign f whenever it uses the new struct s, unless the report says otherwise.
-// Only a server gets advice on such fields, so a client takes their versions and defaults from go doc.
-func (r *reader) fillIn(how *rule, f *model.Field, s *model.Struct) {
-	if how.advised {
-		return
-	}
-	how.setIn = model.Versions{Low: 0, High: model.MaxVersion}
-	if r.side == gogen.ClientSide && !f.Versions.ContainsAll(s.Versions) {
-		how.setIn, how.literal = f.Versions, upgrade.GoDefault(f, gotype.Of(r.message).FieldType(f))
 	}
 }
 

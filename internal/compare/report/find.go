@@ -13,8 +13,8 @@ import (
 // This file has the entries for Find methods, whose parameters are the map keys of an array's elements.
 
 const (
-	partialKeys = "Find methods with other parameters; pass them all. Each is ignored in versions that lack its field"
-	otherKeys = "Find methods that compare other fields; check their arguments"
+	partialKeys = "Find methods with other parameters; pass them all. An element can match even if its version lacks one"
+	otherKeys   = "Find methods that compare other fields; check their arguments"
 )
 
 // A finder is a Find method, with a Go name such as "MetadataResponse.FindBroker".
@@ -23,12 +23,8 @@ type finder struct {
 	goName string
 }
 
-// findersOf returns the Find methods of the structs of m, which may be nil.
+// findersOf returns the Find methods of the structs of m.
 func findersOf(m *model.Message) []finder {
-	if m == nil {
-		return nil
-	}
-
 	var all []finder
 	types := gotype.Of(m)
 	for _, s := range m.LiveStructs() {
@@ -37,6 +33,11 @@ func findersOf(m *model.Message) []finder {
 		}
 	}
 	return all
+}
+
+// findersFor returns the Find methods of m that return the named struct.
+func (c *comparison) findersFor(m *model.Message, elem string) []finder {
+	return slices.DeleteFunc(slices.Clone(c.finders[m]), func(f finder) bool { return f.Array.Type.Inner().Name != elem })
 }
 
 // params returns the types of the parameters, as in "(string, int32)".
@@ -61,7 +62,7 @@ func (f finder) cause() string {
 func (c *comparison) signatureCause(d compare.Difference) string {
 	oldParams, _, _ := strings.Cut(d.Old.Value, ")")
 	keepsParams := strings.HasPrefix(d.New.Value, oldParams+")")
-	for _, f := range findersOf(message(c.to, d.Message)) {
+	for _, f := range c.finders[message(c.to, d.Message)] {
 		if f.goName == goName(d) && !keepsParams {
 			return f.cause()
 		}
@@ -69,33 +70,50 @@ func (c *comparison) signatureCause(d compare.Difference) string {
 	return retyped
 }
 
+// rekeyedFinders returns the old Find methods for whose elements d adds, removes or changes a map key.
+func (c *comparison) rekeyedFinders(d compare.Difference) []finder {
+	isAdded := d.NewField != nil && d.NewField.MapKey
+	if d.Kind != compare.MapKey && d.Kind != compare.FieldRemoved && !isAdded {
+		return nil
+	}
+
+	finders := c.findersFor(message(c.from, d.OldMessage), d.OldStruct)
+	isField := func(p gotype.Param) bool { return p.Key.Name == lastName(d.Field) }
+	if d.Kind == compare.FieldRemoved && len(finders) > 0 && !slices.ContainsFunc(finders[0].Params, isField) {
+		return nil
+	}
+	return finders
+}
+
 // keyChangeEntries returns an entry for each Find method whose keys d changes. The method has a
 // difference of its own only if its signature changes and its receiver keeps its name.
 func (c *comparison) keyChangeEntries(d compare.Difference, v compare.Verdict) []entry {
-	if !changesFindMethod(d) {
+	old := c.rekeyedFinders(d)
+	if len(old) == 0 {
 		return nil
 	}
-	old, m := c.both(d.Message)
-	current := findersOf(m)
-	successor := slices.IndexFunc(current, func(f finder) bool { return f.Array.Type.Inner().Name == d.Struct })
+	current := c.findersFor(message(c.to, d.Message), d.Struct)
 
 	var entries []entry
-	for _, was := range findersOf(old) {
-		if was.Array.Type.Inner().Name != d.OldStruct {
-			continue
+	if len(current) > 0 && current[0].params() == old[0].params() {
+		for _, f := range current {
+			entries = append(entries, newMeanings.entries(otherKeys, code(f.goName))...)
 		}
+		return entries
+	}
+
+	for _, was := range old {
 		own := slices.IndexFunc(v.Differences, func(other compare.Difference) bool {
-			return (other.Kind == upgrade.GoType || other.Kind == upgrade.GoRemoved) && goName(other) == was.goName
+			isChanged := other.Kind == upgrade.GoType || other.Kind == upgrade.GoRemoved
+			return isChanged && lastName(other.Field) == was.Name && goName(other) == was.goName
 		})
 
 		name := code(was.goName)
 		switch {
-		case successor >= 0 && current[successor].params() == was.params():
-			entries = append(entries, newMeanings.entries(otherKeys, name)...)
 		case own >= 0:
 			entries = append(entries, c.compileEntries(v.Differences[own], v)...)
-		case successor >= 0:
-			is := current[successor]
+		case len(current) > 0:
+			is := current[0]
 			entries = append(entries, brokenCode.entries(is.cause(), name, " takes ", is.params(), ", was ", was.params())...)
 		default:
 			entries = append(entries, brokenCode.entries("Removed"+replaceOrDelete, name)...)

@@ -71,3 +71,16 @@ func TestSuccessorMustLast(t *testing.T) {
 		})
 	}
 }
+
+// Otherwise the output would grow with the square of the number of APIs.
+func TestJSONPinsOnlyTheAPIOfItsField(t *testing.T) {
+	const fields = `"fields": [{"name": "Key", "type": "int32", "versions": "0"}]`
+	from := packageOf(t, request("Ping", 901, "0", fields), request("Pong", 902, "0", fields))
+	to := packageOf(t, request("Ping", 901, "0-1", fields), request("Pong", 902, "0-1", fields))
+
+	got := jsonOf(t, reportOn(from, to, Options{}), "PingRequest", "Key").Explanation
+
+	if want := ": -versions Ping=0"; !strings.HasSuffix(got, want) {
+		t.Errorf("got %q, want it to end with %q", got, want)
+	}
+}
