@@ -71,9 +71,11 @@ func (c *comparison) signatureCause(d compare.Difference) string {
 }
 
 // rekeyedFinders returns the old Find methods for whose elements d adds, removes or changes a map key.
+// It omits those whose elements become another struct, because they may share the old one with other arrays.
 func (c *comparison) rekeyedFinders(d compare.Difference) []finder {
 	isAdded := d.NewField != nil && d.NewField.MapKey
-	if d.Kind != compare.MapKey && d.Kind != compare.FieldRemoved && !isAdded {
+	mayChangeKey := d.Kind == compare.MapKey || d.Kind == compare.FieldRemoved || isAdded
+	if !mayChangeKey || d.OldStruct != d.Struct {
 		return nil
 	}
 
@@ -108,12 +110,14 @@ func (c *comparison) keyChangeEntries(d compare.Difference, v compare.Verdict) [
 			return isChanged && lastName(other.Field) == was.Name && goName(other) == was.goName
 		})
 
+		kept := slices.IndexFunc(current, func(f finder) bool { return f.Name == was.Name })
+
 		name := code(was.goName)
 		switch {
 		case own >= 0:
 			entries = append(entries, c.compileEntries(v.Differences[own], v)...)
-		case len(current) > 0:
-			is := current[0]
+		case kept >= 0:
+			is := current[kept]
 			entries = append(entries, brokenCode.entries(is.cause(), name, " takes ", is.params(), ", was ", was.params())...)
 		default:
 			entries = append(entries, brokenCode.entries("Removed"+replaceOrDelete, name)...)
