@@ -15,6 +15,7 @@ import (
 const (
 	partialKeys = "Find methods with other parameters; pass them all. An element can match even if its version lacks one"
 	otherKeys   = "Find methods that compare other fields; check their arguments"
+	unknownKeys = "Find methods for structs whose map keys change; look them up with go doc, and adapt the calls"
 )
 
 // A finder is a Find method, with a Go name such as "MetadataResponse.FindBroker".
@@ -40,22 +41,10 @@ func (c *comparison) findersFor(m *model.Message, elem string) []finder {
 	return slices.DeleteFunc(slices.Clone(c.finders[m]), func(f finder) bool { return f.Array.Type.Inner().Name != elem })
 }
 
-// params returns the types of the parameters, as in "(string, int32)".
-func (f finder) params() code {
-	var types []string
-	for _, p := range f.Params {
-		types = append(types, p.Type)
-	}
-	return code("(" + strings.Join(types, ", ") + ")")
-}
-
-// cause returns the cause for a method whose parameters have become those of f.
-func (f finder) cause() string {
+// hasOptionalKey reports whether f has several parameters, and some version lacks the field of one.
+func (f finder) hasOptionalKey() bool {
 	isOptional := func(p gotype.Param) bool { return !p.Key.Versions.ContainsAll(f.Array.Versions) }
-	if len(f.Params) > 1 && slices.ContainsFunc(f.Params, isOptional) {
-		return partialKeys
-	}
-	return retyped
+	return len(f.Params) > 1 && slices.ContainsFunc(f.Params, isOptional)
 }
 
 // signatureCause returns the cause for a declaration whose type changes.
@@ -63,8 +52,8 @@ func (c *comparison) signatureCause(d compare.Difference) string {
 	oldParams, _, _ := strings.Cut(d.Old.Value, ")")
 	keepsParams := strings.HasPrefix(d.New.Value, oldParams+")")
 	for _, f := range c.finders[message(c.to, d.Message)] {
-		if f.goName == goName(d) && !keepsParams {
-			return f.cause()
+		if f.goName == goName(d) && !keepsParams && f.hasOptionalKey() {
+			return partialKeys
 		}
 	}
 	return retyped
@@ -95,9 +84,10 @@ func (c *comparison) keyChangeEntries(d compare.Difference, v compare.Verdict) [
 		return nil
 	}
 	current := c.findersFor(message(c.to, d.Message), d.Struct)
+	sameType := func(a, b gotype.Param) bool { return a.Type == b.Type }
 
 	var entries []entry
-	if len(current) > 0 && current[0].params() == old[0].params() {
+	if len(current) > 0 && slices.EqualFunc(current[0].Params, old[0].Params, sameType) {
 		for _, f := range current {
 			entries = append(entries, newMeanings.entries(otherKeys, code(f.goName))...)
 		}
@@ -109,18 +99,10 @@ func (c *comparison) keyChangeEntries(d compare.Difference, v compare.Verdict) [
 			isChanged := other.Kind == upgrade.GoType || other.Kind == upgrade.GoRemoved
 			return isChanged && lastName(other.Field) == was.Name && goName(other) == was.goName
 		})
-
-		kept := slices.IndexFunc(current, func(f finder) bool { return f.Name == was.Name })
-
-		name := code(was.goName)
-		switch {
-		case own >= 0:
+		if own >= 0 {
 			entries = append(entries, c.compileEntries(v.Differences[own], v)...)
-		case kept >= 0:
-			is := current[kept]
-			entries = append(entries, brokenCode.entries(is.cause(), name, " takes ", is.params(), ", was ", was.params())...)
-		default:
-			entries = append(entries, brokenCode.entries("Removed"+replaceOrDelete, name)...)
+		} else {
+			entries = append(entries, brokenCode.entries(unknownKeys, code(was.goName))...)
 		}
 	}
 	return entries
