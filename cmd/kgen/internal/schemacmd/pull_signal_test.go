@@ -15,8 +15,16 @@ import (
 
 // These tests send SIGTERM, because a process that a shell starts in the background ignores SIGINT.
 
-// clockVariable makes TestCleanupProcess run, with a clock that is "stopped" or "instant".
+// clockVariable makes the test binary run cleanUpSlowly, with a clock that is "stopped" or "instant".
 const clockVariable = "KGEN_TEST_CLOCK"
+
+func TestMain(m *testing.M) {
+	if clock := os.Getenv(clockVariable); clock != "" {
+		cleanUpSlowly(clock)
+		return
+	}
+	m.Run()
+}
 
 // "go tool" forwards the signal that kgen has already received.
 func TestCleanupSurvivesForwardedSignal(t *testing.T) {
@@ -46,10 +54,10 @@ func TestLaterSignalEndsCleanup(t *testing.T) {
 	}
 }
 
-// startCleanup starts TestCleanupProcess, and returns once that has reacted to a first signal.
+// startCleanup starts cleanUpSlowly as a process, and returns once that has reacted to a first signal.
 func startCleanup(t *testing.T, clock string) (cmd *exec.Cmd, finish func() error) {
 	t.Helper()
-	cmd = exec.CommandContext(t.Context(), os.Args[0], "-test.run=^TestCleanupProcess$", "-test.timeout=1m")
+	cmd = exec.CommandContext(t.Context(), os.Args[0])
 	cmd.Env = append(os.Environ(), clockVariable+"="+clock)
 	stdin, err := cmd.StdinPipe()
 	if err != nil {
@@ -76,12 +84,9 @@ func startCleanup(t *testing.T, clock string) (cmd *exec.Cmd, finish func() erro
 	return cmd, stdin.Close
 }
 
-// TestCleanupProcess stands in for a pull whose cleanup lasts until its standard input is closed.
-func TestCleanupProcess(t *testing.T) {
-	clock := os.Getenv(clockVariable)
-	if clock == "" {
-		t.Skip("other tests run it as a process")
-	}
+// cleanUpSlowly stands in for a pull whose cleanup lasts until its standard input is closed.
+func cleanUpSlowly(clock string) {
+	time.AfterFunc(time.Minute, func() { os.Exit(1) }) // so that a failing test does not hang
 
 	// Do not call stop, or a signal that is still pending could end the process after its cleanup.
 	ctx, _ := interruptContext(func(time.Duration) {
