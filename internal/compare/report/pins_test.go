@@ -1,0 +1,73 @@
+package report
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/kgen-go/kgen/internal/codegen/gogen"
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/model/prune"
+)
+
+func TestAdviceStaysOnTheOldVersion(t *testing.T) {
+	const fields = `"fields": [{"name": "Name", "type": "string", "versions": "0-3"}]`
+	for name, test := range map[string]struct{ old, new, want string }{
+		"versions in between": {request("Ping", 901, "0-1", fields), "0-4", "  -versions Ping=0-1"},
+		"was unstable":        {request("Ping", 901, "0-2", `"latestVersionUnstable": true, `+fields), "0-4", "  -versions Ping=0-1"},
+		"old version is gone": {request("Ping", 901, "0-1", fields), "2-4", "  -versions Ping=2-3"},
+	} {
+		from, to := packageOf(t, test.old), packageOf(t, request("Ping", 901, test.new, fields))
+		r := reportOn(from, to, Options{Side: gogen.ClientSide})
+
+		got := linesOf(r.Sections[2])
+
+		if len(got) != 4 || got[3] != test.want {
+			t.Errorf("%s: got %q, want one lost field, and then %q", name, got, test.want)
+		}
+	}
+}
+
+// -versions rejects an API that is listed twice.
+func TestOnePinKeepsAllLostFields(t *testing.T) {
+	const fields = `"fields": [
+		{"name": "Name", "type": "string", "versions": "0-3"},
+		{"name": "Size", "type": "int8", "versions": "0-2"}]`
+	from, to := packageOf(t, request("Ping", 901, "0-1", fields)), packageOf(t, request("Ping", 901, "2-4", fields))
+
+	got := linesOf(reportOn(from, to, Options{}).Sections[2])
+
+	want := []string{
+		"Fields of requests that Encode rejects in new versions; set them only in the versions shown:",
+		"  PingRequest.Name (only in versions 2-3)",
+		"  PingRequest.Size (only in version 2)",
+		forServers,
+		pinVersions + "generate with:",
+		"  -versions Ping=2",
+	}
+	if d := cmp.Diff(want, got); d != "" {
+		t.Errorf("lines (-want +got):\n%s", d)
+	}
+}
+
+func TestPinKeepsTheRangesOfTheUser(t *testing.T) {
+	const name = `{"name": "Name", "type": "string", "versions": "0-2"}`
+	from := packageOf(t, request("Ping", 901, "1-2", `"fields": []`), response("Ping", 901, "1-2", name))
+	to := packageOf(t, request("Ping", 901, "1-3", `"fields": []`), response("Ping", 901, "1-3", name))
+	open := model.Versions{Low: 1, High: model.MaxVersion}
+
+	for given, want := range map[string]string{
+		"Pong":        "  -versions Ping=1-2,Pong=1+",
+		"Ping":        "  -versions Ping=1-2",
+		"PingRequest": "  -versions Ping=1-2,PingRequest=1-2",
+	} {
+		selection := prune.Selection{Versions: map[string]model.Versions{given: open}}
+
+		lines := linesOf(reportOn(from, to, Options{Selection: selection}).Sections[2])
+
+		wantLines := []string{pinVersions + "replace your -versions with:", want}
+		if d := cmp.Diff(wantLines, lines[len(lines)-2:]); d != "" {
+			t.Errorf("-versions %s=1+ (-want +got):\n%s", given, d)
+		}
+	}
+}
