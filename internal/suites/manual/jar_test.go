@@ -11,9 +11,15 @@ import (
 	"github.com/kgen-go/kgen/schemas"
 )
 
+// beforeAPIVersionsRange precedes the valid versions in the two schemas of ApiVersions, and in no others.
+const beforeAPIVersionsRange = "(KIP-1242).\n  \"validVersions\": "
+
 // jars lists the Kafka jars that a page may use, with the edits that derive each from the built-in schemas.
 var jars = map[string]*strings.Replacer{
-	"kafka-clients-4.0.0.jar": strings.NewReplacer(`"3-13"`, `"3-12"`),
+	"kafka-clients-4.0.0.jar": strings.NewReplacer(
+		`"3-13"`, `"3-12"`, // Produce
+		beforeAPIVersionsRange+`"0-5"`, beforeAPIVersionsRange+`"0-4"`,
+	),
 	"kafka-clients-4.4.0.jar": strings.NewReplacer(),
 }
 
