@@ -146,6 +146,30 @@ func TestServerObservesNoPartOfPassword(t *testing.T) {
 	}
 }
 
+func TestServerLogsDetailsUnlessFrameMayBeToken(t *testing.T) {
+	const hidden = "RequestHeader v1: at byte 0: not a known request (is it a SASL token without a header?)"
+	for name, test := range map[string]struct {
+		frame []byte
+		want  string
+	}{
+		"token":               {[]byte("\x00svc\x00one secret"), hidden},
+		"token with identity": {[]byte("svc\x00svc\x00one secret"), hidden},
+		"malformed header":    {frameWithoutBody(kafka.KeyHeartbeat, 4)[:9], "ClientId at byte 8: need 2 bytes"},
+		"malformed body":      {frameWithoutBody(kafka.KeyHeartbeat, 4), "GroupId at byte 0"},
+		"unknown version":     {frameWithoutBody(kafka.KeyHeartbeat, 99), "HeartbeatRequest v99"},
+		"unknown key":         {frameWithoutBody(999, 0), "999"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var logged error
+			s := &kapi.Server{Log: func(err error) { logged = err }}
+
+			waysToServe["ServeConn"](t, s, test.frame)
+
+			wantErrorText(t, logged, test.want)
+		})
+	}
+}
+
 func TestServerObservesLargeResponse(t *testing.T) {
 	withAndWithoutLock(t, func(t *testing.T, s *kapi.Server) {
 		var seen statsLog
