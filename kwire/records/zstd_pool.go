@@ -27,6 +27,7 @@ var zstdDecoders sync.Pool
 var emptyZstdFrame = []byte{0x28, 0xb5, 0x2f, 0xfd, 0x20, 0, 1, 0, 0}
 
 // decodeZstd appends the content of the frames in src to dst, up to its capacity.
+// A decoder that panics does not return to the pool.
 func decodeZstd(dst, src []byte) ([]byte, error) {
 	d, isPooled := zstdDecoders.Get().(*zstd.Decoder)
 	if !isPooled {
