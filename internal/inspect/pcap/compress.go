@@ -106,11 +106,20 @@ type boundedReader struct {
 	err        error
 }
 
-func (b *boundedReader) Read(p []byte) (int, error) {
+func (b *boundedReader) Read(p []byte) (n int, err error) {
 	if b.err != nil {
 		return 0, b.err
 	}
-	n, err := b.plain.Read(p)
+
+	// The libraries for Zstandard and LZ4 panic on some malformed data.
+	defer func() {
+		if reason := recover(); reason != nil {
+			b.err = fmt.Errorf("invalid compressed data: %v", reason)
+			n, err = 0, b.err
+		}
+	}()
+
+	n, err = b.plain.Read(p)
 	switch {
 	case errors.Is(err, zstd.ErrWindowSizeExceeded), errors.Is(err, zstd.ErrDecoderSizeExceeded):
 		err = fmt.Errorf("the Zstandard window exceeds the limit of %d MiB; %w", maxWindow>>20, ErrDecompressionLimit)

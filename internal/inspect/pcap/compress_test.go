@@ -142,6 +142,20 @@ func TestCorruptLZ4(t *testing.T) {
 	}
 }
 
+// The Huffman weights of both blocks have a table of 15 bits, on which klauspost/compress
+// panics before v1.20.2.
+func TestPanicOfDecoderIsAnError(t *testing.T) {
+	src := hextest.Bytes(t, `28b52ffd 0000
+		a40000 420004 0e 1a00000010718a38fdffffffff7f 1f 00
+		dd0000 42c005 15 1a00e0ff1fffffffffffffffffffffffffffffff01 1f 00`)
+	valid := compress(t, "zstd", file(t, "microseconds.hex"))
+
+	got := lastLine(valid + string(src))
+	if !strings.Contains(got, "invalid compressed data") && !strings.Contains(got, "corrupt input") {
+		t.Errorf("got %q, want an error about the compression", got)
+	}
+}
+
 // When it reads from a pipe, zstd --long=28 declares a 256 MiB window for any input.
 func TestLargeZstdWindow(t *testing.T) {
 	src := file(t, "microseconds.hex")
