@@ -157,3 +157,27 @@ func TestAcks0ExcusesOnlyIDsInItsRange(t *testing.T) {
 		}
 	}
 }
+
+func TestMaxRequest(t *testing.T) {
+	size := len(handshake[0]) - 1
+	p := &Proxy{MaxRequest: size}
+	defer p.Close()
+
+	t.Run("at the limit", func(t *testing.T) {
+		connect(t, p).forwards(handshake)
+	})
+
+	t.Run("larger response", func(t *testing.T) {
+		connect(t, p).forwards(dialog{vendor[0], vendor[1] + string(make([]byte, size))})
+	})
+
+	t.Run("refused by its size alone", func(t *testing.T) {
+		l := connect(t, p)
+
+		l.client.Write([]byte{0, 0, 0, byte(size + 1)})
+
+		if got, err := kwire.ReadFrame(l.broker, nil, maxFrame); !errors.Is(err, io.EOF) {
+			t.Errorf("the broker reads %q, %v, want a closed connection", got, err)
+		}
+	})
+}

@@ -18,12 +18,13 @@ const (
 // A frameReader reads the frames of one connection, each into the memory of the previous one.
 // It holds that memory weakly, so the garbage collector takes it from idle connections.
 type frameReader struct {
-	from *bufio.Reader
-	last weak.Pointer[[]byte]
+	from  *bufio.Reader
+	limit int // of a frame's size
+	last  weak.Pointer[[]byte]
 }
 
-func newFrameReader(from io.Reader) *frameReader {
-	return &frameReader{from: bufio.NewReaderSize(from, readAhead)}
+func newFrameReader(from io.Reader, limit int) *frameReader {
+	return &frameReader{from: bufio.NewReaderSize(from, readAhead), limit: limit}
 }
 
 // next returns the content of a frame, which is valid until the next call.
@@ -38,7 +39,7 @@ func (r *frameReader) next() (content []byte, err error) {
 		buf = new([]byte)
 		r.last = weak.Make(buf)
 	}
-	*buf, err = kwire.ReadFrame(r.from, *buf, maxFrame)
+	*buf, err = kwire.ReadFrame(r.from, *buf, r.limit)
 	return *buf, err
 }
 

@@ -43,7 +43,7 @@ func TestConnectionsDoNotShareFrames(t *testing.T) {
 
 func TestFrameReusesThePreviousOne(t *testing.T) {
 	defer debug.SetGCPercent(debug.SetGCPercent(-1)) // a collection would take the memory
-	frames := newFrameReader(strings.NewReader("\x00\x00\x00\x03one" + "\x00\x00\x00\x03two"))
+	frames := newFrameReader(strings.NewReader("\x00\x00\x00\x03one"+"\x00\x00\x00\x03two"), maxFrame)
 	first, err := frames.next()
 	if err != nil {
 		t.Fatal(err)
@@ -69,7 +69,7 @@ func TestIdleConnectionKeepsNoFrame(t *testing.T) {
 		}
 		return 0, io.EOF
 	})
-	frames := newFrameReader(io.MultiReader(strings.NewReader("\x00\x01\x00\x00"+strings.Repeat("x", 1<<16)), idle))
+	frames := newFrameReader(io.MultiReader(strings.NewReader("\x00\x01\x00\x00"+strings.Repeat("x", 1<<16)), idle), maxFrame)
 
 	content, err := frames.next()
 	if err != nil {

@@ -14,6 +14,7 @@
 package proxy
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net"
@@ -27,7 +28,7 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// maxFrame limits the size of a request or response in bytes.
+// maxFrame limits the size of a response in bytes, and by default that of a request.
 const maxFrame = 128 << 20
 
 // maxBrokers limits the number of listeners, because a response can contain any
@@ -48,6 +49,10 @@ type Proxy struct {
 	// OffsetCommit, OffsetFetch and TxnOffsetCommit that need topic IDs, and all of
 	// ConsumerGroupHeartbeat and ShareGroupHeartbeat.
 	MaxVersions map[kafka.Key]int16
+	// MaxRequest limits the size of a request in bytes; a larger one closes the connection.
+	// Zero means 128 MiB. Lower it if clients are untrusted, because rewriting a request can
+	// take over 100 times its size in memory.
+	MaxRequest int
 
 	// The hooks, if set, return the content to forward, or an error to close the connection.
 	// They see frames as the broker receives and sends them, except for raw SASL tokens and
@@ -146,17 +151,18 @@ func (p *Proxy) serve(client net.Conn, addr string) {
 	defer close(s.closed)
 	done := make(chan struct{}, 2)
 
+	maxRequest := cmp.Or(p.MaxRequest, maxFrame)
 	requests := &clientReader{conn: client}
 	request := func(content []byte) ([]byte, error) {
 		if s.awaitsReply() {
-			stop := requests.watch(func() { broker.Close() })
+			stop := requests.watch(maxRequest, func() { broker.Close() })
 			defer stop()
 		}
 		return s.request(content)
 	}
 
-	go s.pump(requests, broker, request, done)
-	go s.pump(broker, client, s.response, done)
+	go s.pump(newFrameReader(requests, maxRequest), broker, request, done)
+	go s.pump(newFrameReader(broker, maxFrame), client, s.response, done)
 	<-done
 }
 

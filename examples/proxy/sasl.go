@@ -69,13 +69,13 @@ func (r *clientReader) Read(b []byte) (int, error) {
 	return r.conn.Read(b)
 }
 
-// watch reads up to maxFrame bytes ahead, and calls onLeave if the connection ends.
+// watch reads up to limit bytes ahead, and calls onLeave if the connection ends.
 // Call stop before the next Read.
-func (r *clientReader) watch(onLeave func()) (stop func()) {
+func (r *clientReader) watch(limit int, onLeave func()) (stop func()) {
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		_, err := io.CopyN(&r.early, r.conn, int64(maxFrame-r.early.Len()))
+		_, err := io.CopyN(&r.early, r.conn, int64(limit-r.early.Len()))
 		if err != nil && !errors.Is(err, os.ErrDeadlineExceeded) {
 			onLeave()
 		}

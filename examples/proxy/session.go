@@ -51,9 +51,8 @@ type call struct {
 var errDrop = errors.New("drop the frame")
 
 // pump forwards the frames that rewrite returns, until it fails or a connection closes.
-func (s *session) pump(from io.Reader, to net.Conn, rewrite func([]byte) ([]byte, error), done chan<- struct{}) {
+func (s *session) pump(frames *frameReader, to net.Conn, rewrite func([]byte) ([]byte, error), done chan<- struct{}) {
 	defer func() { done <- struct{}{} }()
-	frames := newFrameReader(from)
 	for {
 		content, err := frames.next() // overwrites the previous frame
 		if err == nil {
