@@ -162,6 +162,25 @@ func TestAdmissionOnlyReadsFromFakeConnection(t *testing.T) {
 	}
 }
 
+// A drainedConn closes its socket in Read, as if it had read ahead to the end of the input.
+type drainedConn struct{ replayConn }
+
+func (c drainedConn) Read(b []byte) (int, error) {
+	c.Close()
+	return c.replayConn.Read(b)
+}
+
+func TestClosingDuringReadIsNoRejection(t *testing.T) {
+	s := &kapi.Server{ConnContext: func(ctx context.Context, _ net.Conn) context.Context { return ctx }}
+	_, socket := socketPair(t)
+
+	got := countProduced(s, drainedConn{replayConn{socket, bytes.NewReader(produceWithoutAcks())}})
+
+	if got != 1 {
+		t.Errorf("%d requests were handled, want 1", got)
+	}
+}
+
 func TestAdmissionKeepsDeadline(t *testing.T) {
 	s := kapi.Server{ConnContext: func(ctx context.Context, conn net.Conn) context.Context {
 		conn.SetDeadline(time.Unix(1, 0))
