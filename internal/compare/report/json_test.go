@@ -84,3 +84,16 @@ func TestJSONPinsOnlyTheAPIOfItsField(t *testing.T) {
 		t.Errorf("got %q, want it to end with %q", got, want)
 	}
 }
+
+func TestJSONPinKeepsTheOldVersionsOfAResponse(t *testing.T) {
+	const fields = `"fields": [{"name": "Key", "type": "int32", "versions": "0-3"}]`
+	from := packageOf(t, request("Ping", 901, "3", fields), response("Ping", 901, "0-3", ""))
+	to := packageOf(t, request("Ping", 901, "3-4", fields), response("Ping", 901, "0-4", ""))
+	selection := prune.Selection{Versions: map[string]model.Versions{"PingRequest": {Low: 3, High: model.MaxVersion}}}
+
+	got := jsonOf(t, reportOn(from, to, Options{Selection: selection}), "PingRequest", "Key").Explanation
+
+	if want := ": -versions Ping=0-3,PingRequest=3"; !strings.HasSuffix(got, want) {
+		t.Errorf("got %q, want it to end with %q", got, want)
+	}
+}
