@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kgen-go/kgen/internal/testing/hextest"
+	"github.com/kgen-go/kgen/internal/testing/compresstest"
 )
 
 // The tests in this file crash the process when they fail.
@@ -67,25 +67,27 @@ func TestSnappyWhileTracing(t *testing.T) {
 	readers.Wait()
 }
 
-// The Huffman weights of both blocks have a table of 15 bits, although the format allows
-// only 6. In the second table, one symbol has all 32,768 states.
-func TestPanicOfDecoderIsAnError(t *testing.T) {
-	malformed := seal(Attributes(Zstd), 1, hextest.Bytes(t, `28b52ffd 0000
-		a40000 420004 0e 1a00000010718a38fdffffffff7f 1f 00
-		dd0000 42c005 15 1a00e0ff1fffffffffffffffffffffffffffffff01 1f 00`))
+func TestFaultOfDecoderIsAnError(t *testing.T) {
 	want := bytes.Repeat([]byte("record "), 1000)
-	valid, err := Build(&BuilderOptions{Codec: Zstd}, Record{Value: want})
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	for name, options := range map[string]*Options{"pooled": nil, "buffer": {Buffer: new(Buffer)}} {
-		var fault *Error
-		if _, err := collect(malformed, options); !errors.Is(err, ErrDecompress) || !errors.As(err, &fault) {
-			t.Errorf("%s: got %v, want an *Error with %v", name, err, ErrDecompress)
+	for _, malformed := range compresstest.MalformedFrames {
+		valid, err := Build(&BuilderOptions{Codec: Codec(malformed.Codec)}, Record{Value: want})
+		if err != nil {
+			t.Fatal(err)
 		}
-		if got, err := collect(valid, options); err != nil || !bytes.Equal(got[0].Value, want) {
-			t.Errorf("%s: the next batch is wrong, and has the error %v", name, err)
+
+		for name, options := range map[string]*Options{"pooled": nil, "buffer": {Buffer: new(Buffer)}} {
+			t.Run(malformed.Name+"/"+name, func(t *testing.T) {
+				_, err := collect(malformed.Batch(), options)
+				next, nextErr := collect(valid, options)
+
+				var fault *Error
+				if !errors.Is(err, ErrDecompress) || !errors.As(err, &fault) {
+					t.Errorf("got %v, want an *Error with %v", err, ErrDecompress)
+				}
+				if nextErr != nil || !bytes.Equal(next[0].Value, want) {
+					t.Errorf("the next batch is wrong, and has the error %v", nextErr)
+				}
+			})
 		}
 	}
 }

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/kgen-go/kgen/internal/testing/compresstest"
 )
 
 func sprint(a ...any) string { return fmt.Sprint(a...) }
@@ -104,23 +106,26 @@ func checkHostile(t testing.TB, src []byte) {
 	}
 }
 
-func FuzzIterate(f *testing.F) {
+func addBatchSeeds(f *testing.F) {
 	for _, v := range kafkaVectors(f) {
 		if len(v.Data) < 4000 {
 			f.Add(v.Data)
 		}
 	}
+	for _, malformed := range compresstest.MalformedFrames {
+		f.Add(malformed.Batch())
+	}
+}
+
+func FuzzIterate(f *testing.F) {
+	addBatchSeeds(f)
 	f.Fuzz(func(t *testing.T, src []byte) { checkHostile(t, src) })
 }
 
 // A valid batch must have the same records after it is encoded again, as a
 // whole or record by record.
 func FuzzRewrite(f *testing.F) {
-	for _, v := range kafkaVectors(f) {
-		if len(v.Data) < 4000 {
-			f.Add(v.Data)
-		}
-	}
+	addBatchSeeds(f)
 
 	f.Fuzz(func(t *testing.T, src []byte) {
 		batch, _, err := ReadBatch(src, &Options{SkipChecksum: true, MaxDecompressedSize: 1 << 20})

@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/internal/inspect/capture"
+	"github.com/kgen-go/kgen/internal/testing/compresstest"
 )
 
 // log records calls and notes as lines of text.
@@ -264,6 +265,9 @@ func FuzzRead(f *testing.F) {
 		client.send(heartbeat(1))
 		server.send(heartbeatResponse(1))
 		f.Add(n.bytes())
+	}
+	for _, malformed := range compresstest.MalformedFrames {
+		f.Add(malformed.Frame)
 	}
 
 	known := catalog(f)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model/value"
+	"github.com/kgen-go/kgen/internal/testing/compresstest"
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
@@ -29,6 +30,9 @@ func FuzzDecode(f *testing.F) {
 			f.Fatal(err)
 		}
 		f.Add(d.Bytes, uint8(i), uint8(m.Valid.High-m.Valid.Low))
+	}
+	for _, malformed := range compresstest.MalformedFrames {
+		f.Add(malformed.ProduceBody(), uint8(slices.Index(names, "ProduceRequest")), uint8(0))
 	}
 
 	f.Fuzz(func(t *testing.T, src []byte, which, version uint8) {

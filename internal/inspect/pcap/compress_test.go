@@ -5,6 +5,7 @@ import (
 	"compress/gzip"
 	"encoding/binary"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -14,7 +15,9 @@ import (
 	"github.com/pierrec/lz4/v4"
 
 	"github.com/kgen-go/kgen/internal/inspect/pcap"
+	"github.com/kgen-go/kgen/internal/testing/compresstest"
 	"github.com/kgen-go/kgen/internal/testing/hextest"
+	"github.com/kgen-go/kgen/kwire/records"
 )
 
 const (
@@ -142,17 +145,20 @@ func TestCorruptLZ4(t *testing.T) {
 	}
 }
 
-// The Huffman weights of both blocks have a table of 15 bits, on which klauspost/compress
-// panics before v1.20.2.
-func TestPanicOfDecoderIsAnError(t *testing.T) {
-	src := hextest.Bytes(t, `28b52ffd 0000
-		a40000 420004 0e 1a00000010718a38fdffffffff7f 1f 00
-		dd0000 42c005 15 1a00e0ff1fffffffffffffffffffffffffffffff01 1f 00`)
-	valid := compress(t, "zstd", file(t, "microseconds.hex"))
+func TestFaultOfDecoderIsAnError(t *testing.T) {
+	// The last two texts come from the versions and builds of the libraries that do not panic.
+	want := regexp.MustCompile("invalid compressed data|corrupt input|lz4: invalid source")
 
-	got := lastLine(valid + string(src))
-	if !strings.Contains(got, "invalid compressed data") && !strings.Contains(got, "corrupt input") {
-		t.Errorf("got %q, want an error about the compression", got)
+	for _, malformed := range compresstest.MalformedFrames {
+		t.Run(malformed.Name, func(t *testing.T) {
+			valid := compress(t, records.Codec(malformed.Codec).String(), file(t, "microseconds.hex"))
+
+			got := lastLine(valid + string(malformed.Frame))
+
+			if !want.MatchString(got) {
+				t.Errorf("got %q, want a match for %q", got, want)
+			}
+		})
 	}
 }
 
@@ -187,6 +193,11 @@ func TestDecompressionLimits(t *testing.T) {
 func FuzzLZ4(f *testing.F) {
 	for _, src := range compressedCaptures(f) {
 		if rest, ok := strings.CutPrefix(src, lz4Header[:4]); ok && len(src) < 1000 {
+			f.Add(rest)
+		}
+	}
+	for _, malformed := range compresstest.MalformedFrames {
+		if rest, ok := strings.CutPrefix(string(malformed.Frame), lz4Header[:4]); ok {
 			f.Add(rest)
 		}
 	}

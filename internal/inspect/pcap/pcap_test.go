@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -15,6 +16,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/internal/inspect/pcap"
+	"github.com/kgen-go/kgen/internal/testing/compresstest"
 )
 
 // file returns the bytes of a file in testdata, which has hexadecimal digits and
@@ -248,7 +250,7 @@ func TestWriter(t *testing.T) {
 	}
 }
 
-// FuzzReader: the reader must end for all data, with packets that fit into it.
+// FuzzReader: the reader must end for all data, with packets that fit into it unless it is compressed.
 func FuzzReader(f *testing.F) {
 	for _, name := range []string{
 		"blocks.hex",
@@ -259,18 +261,19 @@ func FuzzReader(f *testing.F) {
 	} {
 		f.Add(file(f, name))
 	}
+	for _, malformed := range compresstest.MalformedFrames {
+		f.Add(malformed.Frame)
+	}
 
 	f.Fuzz(func(t *testing.T, src []byte) {
-		for _, magic := range []string{"\x1f\x8b", "\x28\xb5", "\x04\x22"} {
-			if bytes.Contains(src, []byte(magic)) {
-				return // compressed data may be large
-			}
-		}
+		mayBeCompressed := slices.ContainsFunc([]string{"\x1f\x8b", "\x28\xb5", "\x04\x22"}, func(magic string) bool {
+			return bytes.Contains(src, []byte(magic))
+		})
 
 		r, err := pcap.NewReader(bytes.NewReader(src))
 		for err == nil {
 			var p pcap.Packet
-			if p, err = r.Next(); len(p.Data) > len(src) {
+			if p, err = r.Next(); len(p.Data) > len(src) && !mayBeCompressed {
 				t.Errorf("got a packet of %d bytes from %d", len(p.Data), len(src))
 			}
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/kgen-go/kgen/internal/inspect/capture"
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/inspect/summary"
+	"github.com/kgen-go/kgen/internal/testing/compresstest"
 )
 
 // FuzzCall counts a call with random frames. The report must contain one call,
@@ -26,6 +27,9 @@ func FuzzCall(f *testing.F) {
 			frames[i] = d.Bytes
 		}
 		f.Add(frames[0], frames[1], int64(1000))
+	}
+	for _, malformed := range compresstest.MalformedFrames {
+		f.Add(malformed.ProduceFrame(), []byte(nil), int64(1000))
 	}
 
 	f.Fuzz(func(t *testing.T, request, response []byte, after int64) {
