@@ -12,7 +12,8 @@ import (
 )
 
 // allowed maps each permitted API to its highest permitted version. Before you extend it,
-// check that no new field refers to a resource by ID, pattern or wildcard.
+// check that no new field refers to a resource by ID, pattern or wildcard. Also check that no
+// name can follow a tagged field of the schema, where a wrong size would hide it from kframe.
 var allowed = map[kafka.Key]int16{
 	kafka.KeyApiVersions: math.MaxInt16, kafka.KeySaslHandshake: 1, kafka.KeySaslAuthenticate: 2,
 	kafka.KeyMetadata: 13, kafka.KeyDescribeCluster: 2, kafka.KeyDescribeQuorum: 2, kafka.KeyFindCoordinator: 6,

@@ -79,6 +79,14 @@ var harmless = strings.Fields(`
 	CreateTopics.TopicId DescribeTopicPartitions.TopicId
 `)
 
+// mayNameResource reports whether f is a string or a UUID that is not listed as harmless.
+func mayNameResource(api kafka.Key, parent string, f *kreflect.Field) bool {
+	isHarmless := slices.ContainsFunc(harmless, func(entry string) bool {
+		return entry == f.GoName || entry == api.String()+"."+f.GoName || entry == parent+"."+f.GoName
+	})
+	return (f.Kind == kreflect.String || f.Kind == kreflect.UUID) && !isHarmless
+}
+
 // walk calls visit for each value of a version, with the name of the enclosing field. If
 // grow is set, it first adds an element to each array and allocates each struct.
 func walk(m kwire.Message, version int16, grow bool, visit func(parent string, f *kreflect.Field, v reflect.Value)) {
@@ -138,16 +146,11 @@ func fill(m kwire.Message, version int16, name string) kwire.Message {
 
 // checkNames fails for each UUID, and each string other than want, unless it is harmless.
 func checkNames(t *testing.T, m kwire.Message, version int16, want string) {
-	api := kafka.Key(m.Info().APIKey).String()
 	walk(m, version, false, func(parent string, f *kreflect.Field, v reflect.Value) {
-		isName := f.Kind == kreflect.String || f.Kind == kreflect.UUID
-		isHarmless := slices.ContainsFunc(harmless, func(entry string) bool {
-			return entry == f.GoName || entry == api+"."+f.GoName || entry == parent+"."+f.GoName
-		})
-
+		isName := mayNameResource(kafka.Key(m.Info().APIKey), parent, f)
 		got := v.Interface()
 		isUnsetPattern := f.GoName == "SubscribedTopicRegex" && got == kwire.NullString{}
-		if isName && !isHarmless && !isUnsetPattern && got != want && got != kwire.StringOf(want) {
+		if isName && !isUnsetPattern && got != want && got != kwire.StringOf(want) {
 			t.Errorf("%s v%d: %s.%s = %v, want %q", m.Info().Name, version, parent, f.GoName, got, want)
 		}
 	})
