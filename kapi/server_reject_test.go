@@ -29,6 +29,8 @@ func socketPair(t *testing.T) (client, server net.Conn) {
 	return client, server
 }
 
+func admitAll(ctx context.Context, _ net.Conn) context.Context { return ctx }
+
 func produceWithoutAcks() []byte {
 	return must(kafka.AppendRequest(nil, 1, "", &kafka.ProduceRequest{Acks: 0}, 7))
 }
@@ -83,15 +85,9 @@ type (
 	privateConn net.Conn
 	opaqueConn  struct{ privateConn }
 	proxiedConn struct{ privateConn }
-	cyclicConn  struct {
-		net.Conn
-		input io.Reader
-	}
 )
 
 func (c proxiedConn) Raw() net.Conn { return c.privateConn }
-
-func (c *cyclicConn) Read(b []byte) (int, error) { return c.input.Read(b) }
 
 func TestRejectionStopsRequestThatArrivesWithHandshake(t *testing.T) {
 	cert, roots := certificate(t)
@@ -140,7 +136,7 @@ func TestRejectionStopsRequestThatWrapperHasBuffered(t *testing.T) {
 // These fakes support no method but Read.
 func TestAdmissionOnlyReadsFromFakeConnection(t *testing.T) {
 	input := func() io.Reader { return bytes.NewReader(produceWithoutAcks()) }
-	cycle := &cyclicConn{input: input()}
+	cycle := &replayConn{nil, input()}
 	cycle.Conn = cycle
 
 	for name, conn := range map[string]net.Conn{
@@ -153,7 +149,7 @@ func TestAdmissionOnlyReadsFromFakeConnection(t *testing.T) {
 		"cycle":        cycle,
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := &kapi.Server{ConnContext: func(ctx context.Context, _ net.Conn) context.Context { return ctx }}
+			s := &kapi.Server{ConnContext: admitAll}
 
 			if got := countProduced(s, conn); got != 1 {
 				t.Errorf("%d requests were handled, want 1", got)
@@ -171,7 +167,7 @@ func (c drainedConn) Read(b []byte) (int, error) {
 }
 
 func TestClosingDuringReadIsNoRejection(t *testing.T) {
-	s := &kapi.Server{ConnContext: func(ctx context.Context, _ net.Conn) context.Context { return ctx }}
+	s := &kapi.Server{ConnContext: admitAll}
 	_, socket := socketPair(t)
 
 	got := countProduced(s, drainedConn{replayConn{socket, bytes.NewReader(produceWithoutAcks())}})
@@ -219,7 +215,7 @@ func TestOnlyHandlersErrorStopsProduceAfterDisconnect(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			client, server := socketPair(t)
-			s := &kapi.Server{ConnContext: func(ctx context.Context, _ net.Conn) context.Context { return ctx }}
+			s := &kapi.Server{ConnContext: admitAll}
 			kapi.HandleContext(s,
 				func(ctx context.Context, _ *header, _ *kafka.HeartbeatRequest, _ *kafka.HeartbeatResponse) error {
 					<-ctx.Done()

@@ -7,20 +7,14 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kgen-go/kgen/internal/testing/compresstest"
 	"github.com/kgen-go/kgen/kwire"
 )
 
 // seal returns a batch of magic 2 with the given attributes, count and payload.
 // The rest of the header is valid.
 func seal(attributes Attributes, count int32, payload []byte) []byte {
-	b := make([]byte, HeaderSize, HeaderSize+len(payload))
-	b = append(b, payload...)
-	binary.BigEndian.PutUint32(b[8:], uint32(len(b)-12))
-	b[16] = 2
-	binary.BigEndian.PutUint16(b[21:], uint16(attributes))
-	binary.BigEndian.PutUint32(b[57:], uint32(count))
-	binary.BigEndian.PutUint32(b[17:], crc32.Checksum(b[21:], crc32.MakeTable(crc32.Castagnoli)))
-	return b
+	return compresstest.Seal(int16(attributes), count, payload)
 }
 
 // sealMessage returns a message of magic 0 or 1 at offset 5. The body follows

@@ -196,11 +196,7 @@ func FuzzLZ4(f *testing.F) {
 			f.Add(rest)
 		}
 	}
-	for _, malformed := range compresstest.MalformedFrames {
-		if rest, ok := strings.CutPrefix(string(malformed.Frame), lz4Header[:4]); ok {
-			f.Add(rest)
-		}
-	}
+	f.Add(string(compresstest.LZ4Overrun.Frame[4:]))
 	earlier := []byte(compress(f, "lz4", file(f, "blocks.hex")))
 
 	f.Fuzz(func(t *testing.T, rest string) {

@@ -2,8 +2,6 @@ package compresstest
 
 import (
 	"encoding/binary"
-	"hash/crc32"
-	"slices"
 	"strings"
 )
 
@@ -14,8 +12,8 @@ type Malformed struct {
 	Frame []byte
 }
 
-// MalformedFrames lists the known ones.
-var MalformedFrames = []Malformed{zstdLargeWeights, lz4Overrun}
+// MalformedFrames lists the frames that the libraries are known to mishandle.
+var MalformedFrames = []Malformed{zstdLargeWeights, LZ4Overrun}
 
 // In zstdLargeWeights, the Huffman weights of both blocks have a table of 15 bits, although the
 // format allows only 6. In the second table, one symbol has all 32,768 states.
@@ -32,9 +30,9 @@ var zstdLargeWeights = Malformed{
 		"\x1f\x00"),
 }
 
-// In lz4Overrun, a block ends 18 bytes after its limit. Without assembly, as on 386,
+// LZ4Overrun has a block that ends 18 bytes after its limit. Without assembly, as on 386,
 // pierrec/lz4 v4.1.22 counts those bytes, although it has not written them.
-var lz4Overrun = Malformed{
+var LZ4Overrun = Malformed{
 	Name:  "LZ4 with a match after a full block",
 	Codec: codecLZ4,
 	Frame: []byte("\x04\x22\x4d\x18\x60\x40\x82" + // independent blocks of up to 64 KiB
@@ -45,18 +43,8 @@ var lz4Overrun = Malformed{
 		"\x00\x00\x00\x00"),
 }
 
-// Batch returns a record batch that claims one record in m, and has a correct checksum.
-func (m Malformed) Batch() []byte {
-	const posLength, posEpoch, posMagic, posCRC, posAttributes, posCount, headerSize = 8, 12, 16, 17, 21, 57, 61
-
-	b := slices.Concat(make([]byte, headerSize), m.Frame)
-	b[posMagic] = 2
-	binary.BigEndian.PutUint32(b[posLength:], uint32(len(b)-posEpoch))
-	binary.BigEndian.PutUint16(b[posAttributes:], uint16(m.Codec))
-	binary.BigEndian.PutUint32(b[posCount:], 1)
-	binary.BigEndian.PutUint32(b[posCRC:], crc32.Checksum(b[posAttributes:], crc32.MakeTable(crc32.Castagnoli)))
-	return b
-}
+// Batch returns a record batch that claims one record in m.
+func (m Malformed) Batch() []byte { return Seal(int16(m.Codec), 1, m.Frame) }
 
 // ProduceBody returns the body of a Produce request of version 3 with m's batch.
 func (m Malformed) ProduceBody() []byte {
