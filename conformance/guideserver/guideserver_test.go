@@ -108,6 +108,29 @@ func buildBroker(t *testing.T) string {
 	return filepath.Join(module, "broker.exe")
 }
 
+// An edit replaces some text in a program.
+type edit struct{ old, new string }
+
+var onFreePort = edit{old: "localhost:19092", new: "127.0.0.1:0"}
+
+// buildPageProgram builds the named file of docs/server.md, and returns the path of the program.
+func buildPageProgram(t *testing.T, name string, edits ...edit) string {
+	_, rest, _ := strings.Cut(readPage(t, "server.md"), "// "+name+"\n")
+	source, _, _ := strings.Cut(rest, "```")
+	for _, e := range edits {
+		if !strings.Contains(source, e.old) {
+			t.Fatalf("the guide has no %s that contains %q", name, e.old)
+		}
+		source = strings.ReplaceAll(source, e.old, e.new)
+	}
+
+	dir := t.TempDir()
+	file, program := filepath.Join(dir, "main.go"), filepath.Join(dir, "server.exe")
+	check(t, os.WriteFile(file, []byte(source), 0o644))
+	run(t, root, "go", "build", "-o", program, file)
+	return program
+}
+
 func readPage(t *testing.T, name string) string {
 	text, err := os.ReadFile(filepath.Join(root, "docs", name))
 	check(t, err)
