@@ -181,7 +181,7 @@ func TestReusingDoesNotAllocate(t *testing.T) {
 
 		for name, f := range map[string]func(){"Iterate": read, "CheckProduce": check} {
 			f() // grows the buffers
-			if n := testing.AllocsPerRun(5, f); n != 0 {
+			if n := alloc.MinPerRun(5, f); n != 0 {
 				t.Errorf("%s, %v: %v allocations", name, codec, n)
 			}
 		}

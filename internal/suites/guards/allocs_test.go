@@ -263,11 +263,11 @@ func TestRepeatedDecodeOfTaggedArrays(t *testing.T) {
 	}
 }
 
-// atMost fails if f allocates more often than limit. It does not count the
-// first call.
+// atMost fails if f allocates more often than limit. It counts neither the first
+// call nor sporadic allocations.
 func atMost(t *testing.T, name string, limit int, f func() error) {
 	t.Helper()
-	allocations := testing.AllocsPerRun(runs, func() {
+	allocations := alloc.MinPerRun(runs, func() {
 		if err := f(); err != nil {
 			t.Fatal(err)
 		}

@@ -46,6 +46,38 @@ func TestMinBytesIgnoresSporadicAllocations(t *testing.T) {
 	}
 }
 
+func TestMinPerRunIgnoresOnlySporadicAllocations(t *testing.T) {
+	const runs = 5
+	for name, test := range map[string]struct {
+		always int
+		burst  int // during the first measurement
+	}{
+		"none":    {},
+		"burst":   {burst: 20},
+		"steady":  {always: 1},
+		"mixture": {always: 2, burst: 20},
+	} {
+		t.Run(name, func(t *testing.T) {
+			kept = make([][]byte, 1)
+			calls := 0
+
+			got := MinPerRun(runs, func() {
+				count := test.always
+				if calls++; calls == runs {
+					count += test.burst
+				}
+				for range count {
+					kept[0] = make([]byte, 512)
+				}
+			})
+
+			if got != float64(test.always) {
+				t.Errorf("got %v allocations, want %d", got, test.always)
+			}
+		})
+	}
+}
+
 func TestInUseIgnoresGarbage(t *testing.T) {
 	kept = nil
 	before := InUse()
