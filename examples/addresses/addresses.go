@@ -9,9 +9,9 @@ import (
 
 // addressPaths lists the structs that hold the address of a broker.
 //
-// If you shrink the generated package with -only, delete the omitted APIs here, or kframe.Must
-// panics with "the message is nil". The test cannot warn you about APIs that you do not generate,
-// so remove those from the ApiVersions response or review them with each Kafka release.
+// If your package lacks some of these APIs, because of -only or older schemas, delete them here,
+// or kframe.Must panics with "the message is nil". The test cannot warn you about APIs that you do
+// not generate, so remove those from the ApiVersions response or review them with each Kafka release.
 var addressPaths = map[string][]string{
 	"MetadataResponse":         {"Brokers"},
 	"DescribeClusterResponse":  {"Brokers"},
