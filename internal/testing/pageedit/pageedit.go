@@ -1,14 +1,14 @@
-package manual
+// Package pageedit applies the diff blocks of the manual, as a reader would.
+package pageedit
 
 import (
 	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
-	"testing"
 )
 
-// applyEdit makes the change that a diff block shows, to a file below dir:
+// Apply makes the change that a diff block shows, to a file below dir:
 //
 //	--- wire/doc.go
 //	 a line that stays
@@ -16,7 +16,7 @@ import (
 //	+a line to add
 //	 ...
 //	-a line to remove elsewhere
-func applyEdit(dir, diff string) error {
+func Apply(dir, diff string) error {
 	header, hunks, _ := strings.Cut(diff, "\n")
 	name, hasName := strings.CutPrefix(header, "--- ")
 	if !hasName {
@@ -56,29 +56,4 @@ func linesWithout(sign byte, hunk string) string {
 		}
 	}
 	return side.String()
-}
-
-func TestApplyHunks(t *testing.T) {
-	const text = "a\nb\na\nc\n"
-	tests := map[string]struct {
-		hunks   string
-		want    string
-		wantErr bool
-	}{
-		"replacement":    {hunks: "-b\n+x\n", want: "a\nx\na\nc\n"},
-		"with context":   {hunks: " a\n+x\n c\n", want: "a\nb\na\nx\nc\n"},
-		"two hunks":      {hunks: "-b\n ...\n-c\n", want: "a\na\n"},
-		"missing line":   {hunks: "-x\n", wantErr: true},
-		"ambiguous line": {hunks: "-a\n", wantErr: true},
-	}
-
-	for name, test := range tests {
-		t.Run(name, func(t *testing.T) {
-			got, err := applyHunks(text, test.hunks)
-
-			if got != test.want || (err != nil) != test.wantErr {
-				t.Errorf("got %q (%v), want %q", got, err, test.want)
-			}
-		})
-	}
 }
