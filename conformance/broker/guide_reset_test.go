@@ -46,7 +46,7 @@ func TestGuideResetsOffsets(t *testing.T) {
 		t.Fatalf("Kafka's tool committed %v, want an offset for each partition", want)
 	}
 
-	for protocol, join := range map[string]func(*testing.T, string) func(){
+	for protocol, join := range map[string]func(*testing.T, string, string) func(){
 		"classic":  b.joinClassicGroup,
 		"consumer": b.joinConsumerGroup,
 	} {
@@ -54,7 +54,7 @@ func TestGuideResetsOffsets(t *testing.T) {
 			group := "reset-" + protocol
 			run(t, ".", program, group, resetTopic, "2000-01-01T00:00:00Z")
 			before := committedOffsets(t, c, group)
-			leave := join(t, group)
+			leave := join(t, group, resetTopic)
 
 			out, err := exec.CommandContext(t.Context(), program, group, resetTopic, resetTime).CombinedOutput()
 
@@ -115,19 +115,19 @@ func committedOffsets(t *testing.T, c *kapi.Cluster, group string) map[int32]int
 	return offsets
 }
 
-func (b broker) joinClassicGroup(t *testing.T, group string) (leave func()) {
+func (b broker) joinClassicGroup(t *testing.T, group, topic string) (leave func()) {
 	c := b.dial(t)
-	joined, err := c.JoinGroup(group, resetTopic)
+	joined, err := c.JoinGroup(group, topic)
 	must(t, "JoinGroup", err)
-	_, err = c.SyncGroup(group, joined, resetTopic)
+	_, err = c.SyncGroup(group, joined, topic)
 	must(t, "SyncGroup", err)
 
 	return func() { must(t, "LeaveGroup", c.LeaveGroup(group, joined.MemberId)) }
 }
 
-func (b broker) joinConsumerGroup(t *testing.T, group string) (leave func()) {
+func (b broker) joinConsumerGroup(t *testing.T, group, topic string) (leave func()) {
 	c := b.dial(t)
-	_, err := c.ConsumerHeartbeat(group, "member", 0, resetTopic)
+	_, err := c.ConsumerHeartbeat(group, "member", 0, topic)
 	must(t, "joining", err)
 
 	return func() {

@@ -1,6 +1,7 @@
 package broker_test
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -52,10 +53,15 @@ func buildTopicLister(t *testing.T) string {
 // goBlock returns the Go block of a page in docs that starts with prefix.
 func goBlock(t *testing.T, page, prefix string) string {
 	t.Helper()
+	return fencedBlock(t, page, "go", prefix)
+}
+
+func fencedBlock(t *testing.T, page, language, prefix string) string {
+	t.Helper()
 	text, err := os.ReadFile(root + "/docs/" + page)
 	must(t, "reading the guide", err)
 
-	_, rest, found := strings.Cut(string(text), "```go\n"+prefix)
+	_, rest, found := strings.Cut(string(text), "```"+language+"\n"+prefix)
 	if !found {
 		t.Fatalf("%s has no block that starts with %q", page, prefix)
 	}
@@ -64,19 +70,32 @@ func goBlock(t *testing.T, page, prefix string) string {
 }
 
 // buildProgram compiles a program that connects to b instead of the manual's address, and
-// returns its path.
-func (b broker) buildProgram(t *testing.T, source string) string {
+// returns its path. The first source has that address, and the others are further files.
+func (b broker) buildProgram(t *testing.T, sources ...string) string {
 	t.Helper()
-	const manualAddr = "localhost:9092"
-	if !strings.Contains(source, manualAddr) {
-		t.Fatalf("the program does not connect to %s", manualAddr)
+	dir := t.TempDir()
+	program := filepath.Join(dir, "main.exe")
+
+	args := []string{"build", "-o", program}
+	for i, source := range sources {
+		if i == 0 {
+			source = mustReplace(t, source, "localhost:9092", b.Addr)
+		}
+		file := filepath.Join(dir, fmt.Sprintf("file%d.go", i))
+		must(t, "saving the program", os.WriteFile(file, []byte(source), 0o644))
+		args = append(args, file)
 	}
 
-	dir := t.TempDir()
-	file, program := filepath.Join(dir, "main.go"), filepath.Join(dir, "main.exe")
-	must(t, "saving the program", os.WriteFile(file, []byte(strings.ReplaceAll(source, manualAddr, b.Addr)), 0o644))
-	run(t, ".", "go", "build", "-o", program, file)
+	run(t, ".", "go", args...)
 	return program
+}
+
+func mustReplace(t *testing.T, source, from, to string) string {
+	t.Helper()
+	if !strings.Contains(source, from) {
+		t.Fatalf("the program does not contain %s", from)
+	}
+	return strings.ReplaceAll(source, from, to)
 }
 
 func run(t *testing.T, dir, name string, args ...string) string {

@@ -12,8 +12,9 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// lag prints how many records all groups have left in each partition for which they
-// have committed an offset. It prints ? for a partition without a leader.
+// lag prints how many records the groups have left in each partition for which they
+// have committed an offset. It prints ? for a partition without a leader. Like ListGroups,
+// it omits the groups that ACLs hide or whose coordinator is offline.
 func lag(ctx context.Context, w io.Writer, c *kapi.Cluster) error {
 	all, err := kapi.Ask(ctx, c, kafka.NewListGroupsRequest())
 	if err != nil {

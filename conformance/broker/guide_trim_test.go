@@ -1,0 +1,108 @@
+package broker_test
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/pageedit"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kenum"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+const trimPartitions = 3
+
+// The program in docs/admin.md must delete the records that all named groups have consumed, and no others.
+func TestGuideDeletesConsumedRecords(t *testing.T) {
+	b := theBroker(t)
+	c := b.connect(t)
+	program := b.buildTrim(t)
+
+	// Each case describes the second of two groups. The first has these commits.
+	firstCommits := []int64{90, 20, 100}
+	for name, test := range map[string]struct {
+		commits    []int64
+		join       func(t *testing.T, group, topic string) (leave func())
+		wantStarts []int64
+	}{
+		"all-committed":           {commits: []int64{10, 80, 100}, wantStarts: []int64{10, 20, 100}},
+		"partly-committed":        {commits: []int64{10, 0}, wantStarts: []int64{10, 0, 0}},
+		"running-with-commits":    {commits: []int64{5, 6, 7}, join: b.joinConsumerGroup, wantStarts: []int64{5, 6, 7}},
+		"classic-without-commit":  {join: b.joinClassicGroup, wantStarts: []int64{0, 0, 0}},
+		"consumer-without-commit": {join: b.joinConsumerGroup, wantStarts: []int64{0, 0, 0}},
+		"unknown-group":           {wantStarts: []int64{0, 0, 0}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			topic := "trim-" + name
+			first, second := topic+"-first", topic+"-second"
+			fillTrimTopic(t, c, topic)
+			commitEach(t, c, first, topic, firstCommits)
+			commitEach(t, c, second, topic, test.commits)
+			if test.join != nil {
+				leave := test.join(t, second, topic)
+				defer leave()
+			}
+
+			run(t, ".", program, topic, first, second)
+
+			if diff := cmp.Diff(test.wantStarts, startOffsets(t, c, topic)); diff != "" {
+				t.Errorf("first offsets (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
+// buildTrim follows the guide, and returns the path of the program. Unlike the guide's,
+// that program takes the topic as its first argument, and covers three partitions.
+func (b broker) buildTrim(t *testing.T) string {
+	dir := t.TempDir()
+	file := filepath.Join(dir, "trim", "main.go")
+	must(t, "creating the directory", os.Mkdir(filepath.Dir(file), 0o755))
+	must(t, "saving the program", os.WriteFile(file, []byte(goBlock(t, "admin.md", "// trim/main.go")), 0o644))
+	must(t, "editing the program", pageedit.Apply(dir, fencedBlock(t, "admin.md", "diff", "--- trim/main.go")))
+	edited, err := os.ReadFile(file)
+	must(t, "reading the program", err)
+
+	source := mustReplace(t, string(edited), `os.Args[1:], "orders", []int32{0}`, `os.Args[2:], os.Args[1], []int32{0, 1, 2}`)
+	return b.buildProgram(t, source, goBlock(t, "admin.md", "// trim/consumed.go"))
+}
+
+// fillTrimTopic creates a topic with 100 records in each partition.
+func fillTrimTopic(t *testing.T, c *kapi.Cluster, topic string) {
+	_, err := kapi.Ask(t.Context(), c, createTopic(topic, trimPartitions, 1))
+	must(t, "CreateTopics", err)
+
+	timestamps := make([]int64, 100)
+	for partition := range int32(trimPartitions) {
+		_, err := c.Produce(t.Context(), topic, partition, batchOf(t, nil, 1, timestamps...))
+		must(t, "Produce", err)
+	}
+}
+
+// commitEach commits offsets[i] in partition i.
+func commitEach(t *testing.T, c *kapi.Cluster, group, topicName string, offsets []int64) {
+	for partition, offset := range offsets {
+		req := kafka.NewOffsetCommitRequest()
+		topic := kwire.Add(&req.Topics)
+		req.GroupId, topic.Name = group, topicName
+		p := kwire.Add(&topic.Partitions)
+		p.PartitionIndex, p.CommittedOffset = int32(partition), offset
+
+		_, err := kapi.Ask(t.Context(), c, req)
+		must(t, "OffsetCommit", err)
+	}
+}
+
+func startOffsets(t *testing.T, c *kapi.Cluster, topic string) []int64 {
+	var offsets []int64
+	for partition := range int32(trimPartitions) {
+		resp, err := kapi.Ask(t.Context(), c, listOffsetsRequest(topic, partition, int64(kenum.OffsetSpecEarliest)))
+		must(t, "ListOffsets", err)
+		offsets = append(offsets, resp.Topics[0].Partitions[0].Offset)
+	}
+	return offsets
+}
