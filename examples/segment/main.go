@@ -28,14 +28,18 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	for record, err := range records.Iterate(segment, nil) {
+
+	reader := records.NewReader(segment, nil)
+	for record, err := range reader.Records() {
 		if err != nil {
 			log.Fatal(err)
 		}
 		fmt.Printf("%d %s %s\n", record.Offset, record.Key, record.Value)
 	}
 
-	if err := os.WriteFile("00000000000000000000.log", segment, 0o644); err != nil {
+	// A Fetch response can end in a truncated batch, which would make the file look corrupt.
+	wholeBatches := segment[:len(segment)-reader.Partial().Bytes]
+	if err := os.WriteFile("00000000000000000000.log", wholeBatches, 0o644); err != nil {
 		log.Fatal(err)
 	}
 }
