@@ -23,6 +23,7 @@ func TestEncodeAcceptsStructThatReplacesNull(t *testing.T) {
 		"after an empty array":              {new(Job), 4, "01 01 00 00 00"},
 		"inner tagged struct stays omitted": {new(Job), 5, "00 00"},
 		"tagged struct stays omitted":       {new(TaggedJob), 1, "00"},
+		"outer tagged struct stays omitted": {&Queue{Next: new(QueueNext)}, 0, "00"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			lost := kreflect.Trim(test.message, test.version)
@@ -31,7 +32,7 @@ func TestEncodeAcceptsStructThatReplacesNull(t *testing.T) {
 			if got := fmt.Sprintf("% x", encoded); err != nil || got != test.want {
 				t.Errorf("Encode() = %s, %v, want %s", got, err, test.want)
 			}
-			if len(lost) != 1 || lost[0].Path != "Input" {
+			if len(lost) != 1 || lost[0].Field.Name != "Input" {
 				t.Errorf("Trim() = %v, want only Input", lost)
 			}
 		})
