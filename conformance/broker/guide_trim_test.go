@@ -73,7 +73,9 @@ func (b broker) buildTrim(t *testing.T) string {
 
 // fillTrimTopic creates a topic with 100 records in each partition.
 func fillTrimTopic(t *testing.T, c *kapi.Cluster, topic string) {
-	_, err := kapi.Ask(t.Context(), c, createTopic(topic, trimPartitions, 1))
+	create := createTopic(topic, trimPartitions, 1)
+	create.Topics[0].Configs = nil // with a retention time, the broker would delete the records itself
+	_, err := kapi.Ask(t.Context(), c, create)
 	must(t, "CreateTopics", err)
 
 	timestamps := make([]int64, 100)
