@@ -70,17 +70,15 @@ func fencedBlock(t *testing.T, page, language, prefix string) string {
 }
 
 // buildProgram compiles a program that connects to b instead of the manual's address, and
-// returns its path. The first source has that address, and the others are further files.
-func (b broker) buildProgram(t *testing.T, sources ...string) string {
+// returns its path. That address must be in mainSource.
+func (b broker) buildProgram(t *testing.T, mainSource string, otherSources ...string) string {
 	t.Helper()
+	mainSource = mustReplace(t, mainSource, "localhost:9092", b.Addr)
 	dir := t.TempDir()
 	program := filepath.Join(dir, "main.exe")
 
 	args := []string{"build", "-o", program}
-	for i, source := range sources {
-		if i == 0 {
-			source = mustReplace(t, source, "localhost:9092", b.Addr)
-		}
+	for i, source := range append([]string{mainSource}, otherSources...) {
 		file := filepath.Join(dir, fmt.Sprintf("file%d.go", i))
 		must(t, "saving the program", os.WriteFile(file, []byte(source), 0o644))
 		args = append(args, file)

@@ -1,17 +1,14 @@
 package broker_test
 
 import (
-	"os"
-	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/testing/pageedit"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kenum"
-	"github.com/kgen-go/kgen/kwire"
 )
 
 const trimPartitions = 3
@@ -59,15 +56,12 @@ func TestGuideDeletesConsumedRecords(t *testing.T) {
 // buildTrim follows the guide, and returns the path of the program. Unlike the guide's,
 // that program takes the topic as its first argument, and covers three partitions.
 func (b broker) buildTrim(t *testing.T) string {
-	dir := t.TempDir()
-	file := filepath.Join(dir, "trim", "main.go")
-	must(t, "creating the directory", os.Mkdir(filepath.Dir(file), 0o755))
-	must(t, "saving the program", os.WriteFile(file, []byte(goBlock(t, "admin.md", "// trim/main.go")), 0o644))
-	must(t, "editing the program", pageedit.Apply(dir, fencedBlock(t, "admin.md", "diff", "--- trim/main.go")))
-	edited, err := os.ReadFile(file)
-	must(t, "reading the program", err)
+	const header = "--- trim/main.go\n"
+	hunks := strings.TrimPrefix(fencedBlock(t, "admin.md", "diff", header), header)
+	edited, err := pageedit.ApplyHunks(goBlock(t, "admin.md", "// trim/main.go"), hunks)
+	must(t, "editing the program", err)
 
-	source := mustReplace(t, string(edited), `os.Args[1:], "orders", []int32{0}`, `os.Args[2:], os.Args[1], []int32{0, 1, 2}`)
+	source := mustReplace(t, edited, `os.Args[1:], "orders", []int32{0}`, `os.Args[2:], os.Args[1], []int32{0, 1, 2}`)
 	return b.buildProgram(t, source, goBlock(t, "admin.md", "// trim/consumed.go"))
 }
 
@@ -86,13 +80,11 @@ func fillTrimTopic(t *testing.T, c *kapi.Cluster, topic string) {
 }
 
 // commitEach commits offsets[i] in partition i.
-func commitEach(t *testing.T, c *kapi.Cluster, group, topicName string, offsets []int64) {
+func commitEach(t *testing.T, c *kapi.Cluster, group, topic string, offsets []int64) {
 	for partition, offset := range offsets {
-		req := kafka.NewOffsetCommitRequest()
-		topic := kwire.Add(&req.Topics)
-		req.GroupId, topic.Name = group, topicName
-		p := kwire.Add(&topic.Partitions)
-		p.PartitionIndex, p.CommittedOffset = int32(partition), offset
+		req := commitOffset(topic, noID, int32(partition), "")
+		req.GroupId = group
+		req.Topics[0].Partitions[0].CommittedOffset = offset
 
 		_, err := kapi.Ask(t.Context(), c, req)
 		must(t, "OffsetCommit", err)

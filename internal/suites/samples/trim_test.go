@@ -1,33 +1,17 @@
 package samples_test
 
 import (
-	"os"
-	"path/filepath"
 	"testing"
 
 	"github.com/kgen-go/kgen/internal/testing/generated"
-	"github.com/kgen-go/kgen/internal/testing/program"
 )
 
-// No built-in struct has a default that one of its versions rejects, so testdata/trim has such
-// a schema, and a test of kreflect.Trim for the generated code.
+// The schemas in testdata/trim have structs that are nullable only in some versions, with records
+// in them. The test in that directory calls kreflect.Trim on the generated messages.
 func TestTrimWithNullDefaults(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts the go command")
 	}
 
-	module, err := program.New(t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := module.AddWithFlags("wire", "testdata/trim", generated.Flags{}); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.CopyFS(filepath.Join(module.Dir, "wire"), os.DirFS("testdata/trim")); err != nil {
-		t.Fatal(err)
-	}
-
-	if err := module.Go("test", "-vet=off", "./wire"); err != nil {
-		t.Error(err)
-	}
+	testInGeneratedPackage(t, "testdata/trim", "testdata/trim", generated.Flags{})
 }

@@ -28,15 +28,15 @@ func Apply(dir, diff string) error {
 	if err != nil {
 		return err
 	}
-	edited, err := applyHunks(string(text), hunks)
+	edited, err := ApplyHunks(string(text), hunks)
 	if err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}
 	return os.WriteFile(path, []byte(edited), 0o644)
 }
 
-// applyHunks returns the edited text. A hunk has no line numbers, so its old lines must occur exactly once.
-func applyHunks(text, hunks string) (string, error) {
+// ApplyHunks returns the edited text. A hunk has no line numbers, so its old lines must occur exactly once.
+func ApplyHunks(text, hunks string) (string, error) {
 	for hunk := range strings.SplitSeq(hunks, " ...\n") {
 		before, after := linesWithout('+', hunk), linesWithout('-', hunk)
 		if count := strings.Count(text, before); count != 1 {

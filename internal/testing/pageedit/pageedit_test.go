@@ -18,7 +18,7 @@ func TestApplyHunks(t *testing.T) {
 
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			got, err := applyHunks(text, test.hunks)
+			got, err := ApplyHunks(text, test.hunks)
 
 			if got != test.want || (err != nil) != test.wantErr {
 				t.Errorf("got %q (%v), want %q", got, err, test.want)
