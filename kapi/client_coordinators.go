@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/text/printable"
 	"github.com/kgen-go/kgen/kenum"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -49,7 +50,7 @@ func coordinatorRoute(it *item) route {
 	}
 
 	if err != nil {
-		err = fmt.Errorf("no coordinator for %s: %w", id, err)
+		err = fmt.Errorf("no coordinator for %s: %w", printable.Line(id), err)
 	}
 	return route{addr: addr, err: err, source: it.from}
 }

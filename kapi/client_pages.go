@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"reflect"
 
+	"github.com/kgen-go/kgen/internal/text/printable"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -42,7 +43,7 @@ func (s *session) askPages(ctx context.Context, req, resp kwire.Message) (kwire.
 		if !cursor.IsNil() && !positionOf(next).after(positionOf(cursor)) {
 			at := positionOf(cursor)
 			return nil, fmt.Errorf("%s: the cursor does not advance past %s-%d",
-				resp.Info().Name, at.topic, at.partition)
+				resp.Info().Name, printable.Line(at.topic), at.partition)
 		}
 		cursor.Set(reflect.New(cursor.Type().Elem()))
 		assign(cursor.Elem(), next.Elem())

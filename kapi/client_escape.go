@@ -1,0 +1,32 @@
+package kapi
+
+import (
+	"fmt"
+
+	"github.com/kgen-go/kgen/internal/text/printable"
+)
+
+// A peer's text must not break the line of an error, or control a terminal. Such text is not only
+// its messages: addresses and the names of topics and groups come from responses too. Errors
+// format it with %q, with printable.Line, or with the functions in this file.
+
+// partitionLabel identifies a partition in an error message, as in "orders-0".
+func partitionLabel(topic string, partition int32) string {
+	return fmt.Sprintf("%s-%d", printable.Line(topic), partition)
+}
+
+// escaped returns err if its text is printable. Otherwise it wraps err in an error that escapes the text.
+// It is for errors that are already formatted, such as those of other packages.
+func escaped(err error) error {
+	if err == nil || isPrintable(err.Error()) {
+		return err
+	}
+	return &escapedError{err}
+}
+
+func isPrintable(text string) bool { return printable.Line(text) == text }
+
+type escapedError struct{ err error }
+
+func (e *escapedError) Error() string { return printable.Line(e.err.Error()) }
+func (e *escapedError) Unwrap() error { return e.err }

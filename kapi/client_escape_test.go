@@ -1,0 +1,211 @@
+package kapi_test
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"net"
+	"strings"
+	"testing"
+	"unicode"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// A peer's text with a line break and a terminal command, and how an error must show it.
+const (
+	forged        = "a\nFAKE \x1b[31m"
+	forgedEscaped = `a\nFAKE \x1b[31m`
+)
+
+func wantEscaped(t *testing.T, err error) {
+	t.Helper()
+	wantErrorText(t, err, forgedEscaped)
+	if err != nil && strings.ContainsFunc(err.Error(), unicode.IsControl) {
+		t.Errorf("the error has control characters: %q", err)
+	}
+}
+
+// connectWithoutRetries connects to broker 0 of n, with a configuration that adjust may change.
+func connectWithoutRetries(t *testing.T, n *network, adjust func(*kapi.Config)) (*kapi.Cluster, error) {
+	config := n.config()
+	config.Addrs = config.Addrs[:1]
+	if adjust != nil {
+		adjust(&config)
+	}
+
+	c, err := config.Connect(t.Context())
+	t.Cleanup(func() { c.Close() })
+	c.Patience = -1
+	return c, err
+}
+
+func TestErrEscapesOnlyNonprintingCharacters(t *testing.T) {
+	const prefix = "FindCoordinatorResponse: ErrorCode: Kafka error 42, INVALID_REQUEST: "
+	for name, test := range map[string]struct{ message, want string }{
+		"line break and escape": {forged, forgedEscaped},
+		"invalid UTF-8":         {"a\xff", `a\xff`},
+		"printable":             {`"größe" \n 100% 名前`, `"größe" \n 100% 名前`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			resp := kafka.NewFindCoordinatorResponse()
+			resp.ErrorCode, resp.ErrorMessage = kerror.InvalidRequest, kwire.StringOf(test.message)
+
+			err := kapi.Err(resp)
+
+			if !errors.Is(err, kerror.InvalidRequest.Err()) || err.Error() != prefix+test.want {
+				t.Errorf("Err() = %q, want %q", err, prefix+test.want)
+			}
+		})
+	}
+}
+
+func TestSASLErrorsEscapeBrokersText(t *testing.T) {
+	token := func(context.Context) (string, error) { return "t", nil }
+	for name, test := range map[string]struct {
+		sasl         kapi.SASL
+		handshake    kafka.SaslHandshakeResponse
+		authenticate kafka.SaslAuthenticateResponse
+	}{
+		"mechanisms": {
+			sasl:      plainSASL,
+			handshake: kafka.SaslHandshakeResponse{ErrorCode: kerror.UnsupportedSaslMechanism, Mechanisms: []string{forged}},
+		},
+		"message": {
+			sasl:         plainSASL,
+			authenticate: kafka.SaslAuthenticateResponse{ErrorCode: kerror.SaslAuthenticationFailed, ErrorMessage: kwire.StringOf(forged)},
+		},
+		"reason for rejecting a token": {
+			sasl:         kapi.SASL{Mechanism: "OAUTHBEARER", Token: token},
+			authenticate: kafka.SaslAuthenticateResponse{AuthBytes: []byte(forged)},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			n := newNetwork()
+			on(n, func(_ int32, _ *kafka.SaslHandshakeRequest, resp *kafka.SaslHandshakeResponse) error {
+				*resp = test.handshake
+				return nil
+			})
+			on(n, func(_ int32, _ *kafka.SaslAuthenticateRequest, resp *kafka.SaslAuthenticateResponse) error {
+				*resp = test.authenticate
+				return nil
+			})
+
+			_, err := connectWithoutRetries(t, n, func(config *kapi.Config) { config.SASL = test.sasl })
+
+			wantEscaped(t, err)
+		})
+	}
+}
+
+func TestProduceEscapesReasonForRecord(t *testing.T) {
+	n := newNetwork()
+	on(n, func(_ int32, _ *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+		result := &resp.Responses[0].PartitionResponses[0]
+		result.ErrorCode = kerror.InvalidRecord
+		kwire.Add(&result.RecordErrors).BatchIndexErrorMessage = kwire.StringOf(forged)
+		return nil
+	})
+
+	_, err := must(connectWithoutRetries(t, n, nil)).Produce(t.Context(), "orders", 0, nil)
+
+	wantEscaped(t, err)
+}
+
+func TestStuckCursorEscapesTopic(t *testing.T) {
+	n := newNetwork()
+	on(n, func(_ int32, _ *kafka.DescribeTopicPartitionsRequest, resp *kafka.DescribeTopicPartitionsResponse) error {
+		resp.NextCursor = &kafka.DescribeTopicPartitionsResponseCursor{TopicName: forged}
+		return nil
+	})
+
+	_, err := kapi.Ask(t.Context(), must(connectWithoutRetries(t, n, nil)), kafka.NewDescribeTopicPartitionsRequest())
+
+	wantEscaped(t, err)
+}
+
+// Programs take the names of topics from a broker's list.
+func TestPartitionErrorsEscapeTopic(t *testing.T) {
+	for name, test := range map[string]struct {
+		leader, partition int32
+		want              kerror.Code
+	}{
+		"no leader":         {leader: -1, want: kerror.LeaderNotAvailable},
+		"unknown partition": {partition: 9, want: kerror.UnknownTopicOrPartition},
+		"code in response":  {want: kerror.OffsetOutOfRange},
+	} {
+		t.Run(name, func(t *testing.T) {
+			n := newNetwork()
+			on(n, func(_ int32, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
+				resp.Brokers = []kafka.MetadataResponseBroker{{Host: "memory"}}
+				kwire.Add(&resp.Topics[0].Partitions).LeaderId = test.leader
+				return nil
+			})
+			on(n, func(_ int32, _ *kafka.FetchRequest, resp *kafka.FetchResponse) error {
+				resp.Responses[0].Partitions[0].ErrorCode = kerror.OffsetOutOfRange
+				return nil
+			})
+
+			_, err := must(connectWithoutRetries(t, n, nil)).Fetch(t.Context(), forged, test.partition, 0)
+
+			wantEscaped(t, err)
+			if !errors.Is(err, test.want.Err()) {
+				t.Errorf("Fetch() = %v, want %v", err, test.want)
+			}
+		})
+	}
+}
+
+func TestCoordinatorErrorEscapesGroup(t *testing.T) {
+	n := newNetwork()
+	on(n, func(_ int32, _ *kafka.FindCoordinatorRequest, resp *kafka.FindCoordinatorResponse) error {
+		resp.Coordinators[0].ErrorCode = kerror.GroupAuthorizationFailed
+		return nil
+	})
+
+	_, err := kapi.Ask(t.Context(), must(connectWithoutRetries(t, n, nil)), &kafka.HeartbeatRequest{GroupId: forged})
+
+	wantEscaped(t, err)
+}
+
+func TestDialErrorEscapesAdvertisedHost(t *testing.T) {
+	n := newNetwork()
+	on(n, func(_ int32, _ *kafka.FindCoordinatorRequest, resp *kafka.FindCoordinatorResponse) error {
+		resp.Coordinators[0].Host = forged
+		return nil
+	})
+	dial := func(ctx context.Context, addr string) (net.Conn, error) {
+		if strings.HasPrefix(addr, "memory:") {
+			return n.dial(ctx, addr)
+		}
+		return nil, &net.DNSError{Err: "no such host", Name: addr}
+	}
+	c := must(connectWithoutRetries(t, n, func(config *kapi.Config) { config.Dial = dial }))
+
+	_, err := kapi.Ask(t.Context(), c, &kafka.HeartbeatRequest{GroupId: "g"})
+
+	wantEscaped(t, err)
+	if !errors.As(err, new(*net.DNSError)) {
+		t.Errorf("Ask() = %v, want it to wrap the error of the dial", err)
+	}
+}
+
+func TestTLSErrorEscapesNameInCertificate(t *testing.T) {
+	cert, roots := certificate(t)
+	addr := listen(t, new(kapi.Server), &tls.Config{Certificates: []tls.Certificate{cert}})
+	wrongName := func(tls.ConnectionState) error {
+		return x509.HostnameError{Certificate: &x509.Certificate{DNSNames: []string{forged}}, Host: "broker"}
+	}
+	config := kapi.Config{TLS: &tls.Config{RootCAs: roots, VerifyConnection: wrongName}}
+
+	_, err := config.Open(t.Context(), addr)
+
+	wantEscaped(t, err)
+	if !errors.As(err, new(x509.HostnameError)) {
+		t.Errorf("Open() = %v, want it to wrap the error of the verification", err)
+	}
+}
