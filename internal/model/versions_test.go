@@ -81,6 +81,29 @@ func TestVersionsSets(t *testing.T) {
 	}
 }
 
+func TestVersionsHull(t *testing.T) {
+	for name, test := range map[string]struct{ a, b, want string }{
+		"equal":        {"2-4", "2-4", "2-4"},
+		"overlapping":  {"1-4", "3-6", "1-6"},
+		"nested":       {"1-9", "3-4", "1-9"},
+		"with a gap":   {"1", "5-6", "1-6"},
+		"one is open":  {"1-2", "4+", "1+"},
+		"one is empty": {"3-4", "none", "3-4"},
+		"both empty":   {"none", "none", "none"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			a, b, want := versions(t, test.a), versions(t, test.b), versions(t, test.want)
+
+			if got := a.Hull(b); got != want {
+				t.Errorf("%v.Hull(%v) = %v, want %v", a, b, got, want)
+			}
+			if got := b.Hull(a); got != want {
+				t.Errorf("%v.Hull(%v) = %v, want %v", b, a, got, want)
+			}
+		})
+	}
+}
+
 func versions(t *testing.T, text string) Versions {
 	t.Helper()
 	v, err := ParseVersions(text)
