@@ -1,14 +1,18 @@
 package broker_test
 
 import (
+	"os/exec"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/testing/pageedit"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kenum"
+	"github.com/kgen-go/kgen/kwire"
+	"github.com/kgen-go/kgen/kwire/records"
 )
 
 const trimPartitions = 3
@@ -23,6 +27,8 @@ func TestGuideDeletesConsumedRecords(t *testing.T) {
 	firstCommits := []int64{90, 20, 100}
 	for name, test := range map[string]struct {
 		commits    []int64
+		isOpen     bool // partition 0 ends with one more record, in an open transaction
+		wantError  string
 		join       func(t *testing.T, group, topic string) (leave func())
 		wantStarts []int64
 	}{
@@ -32,11 +38,21 @@ func TestGuideDeletesConsumedRecords(t *testing.T) {
 		"classic-without-commit":  {join: b.joinClassicGroup, wantStarts: []int64{0, 0, 0}},
 		"consumer-without-commit": {join: b.joinConsumerGroup, wantStarts: []int64{0, 0, 0}},
 		"unknown-group":           {wantStarts: []int64{0, 0, 0}},
+		"open-transaction":        {commits: []int64{101, 80, 50}, isOpen: true, wantStarts: []int64{90, 20, 50}},
+		"beyond-end": {
+			commits:    []int64{10, 101, 100},
+			wantError:  "group trim-beyond-end-second has committed offset 101, but trim-beyond-end-1 ends at 100",
+			wantStarts: []int64{0, 0, 0},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			topic := "trim-" + name
 			first, second := topic+"-first", topic+"-second"
 			fillTrimTopic(t, c, topic)
+			if test.isOpen {
+				abort := b.openTransaction(t, c, topic)
+				defer abort()
+			}
 			commitEach(t, c, first, topic, firstCommits)
 			commitEach(t, c, second, topic, test.commits)
 			if test.join != nil {
@@ -44,8 +60,11 @@ func TestGuideDeletesConsumedRecords(t *testing.T) {
 				defer leave()
 			}
 
-			run(t, ".", program, topic, first, second)
+			out, err := exec.CommandContext(t.Context(), program, topic, first, second).CombinedOutput()
 
+			if (err != nil) != (test.wantError != "") || !strings.Contains(string(out), test.wantError) {
+				t.Errorf("the program printed %q (%v), want the error %q", out, err, test.wantError)
+			}
 			if diff := cmp.Diff(test.wantStarts, startOffsets(t, c, topic)); diff != "" {
 				t.Errorf("first offsets (-want +got):\n%s", diff)
 			}
@@ -76,6 +95,35 @@ func fillTrimTopic(t *testing.T, c *kapi.Cluster, topic string) {
 	for partition := range int32(trimPartitions) {
 		_, err := c.Produce(t.Context(), topic, partition, batchOf(t, nil, 1, timestamps...))
 		must(t, "Produce", err)
+	}
+}
+
+// openTransaction appends a record to partition 0, and leaves its transaction open.
+func (b broker) openTransaction(t *testing.T, c *kapi.Cluster, topic string) (abort func()) {
+	fence := initProducerID(kwire.StringOf(topic))
+	producer, err := kapi.Ask(t.Context(), c, fence)
+	must(t, "InitProducerId", err)
+
+	options := &records.BuilderOptions{
+		Producer:      &records.Producer{ID: producer.ProducerId, Epoch: producer.ProducerEpoch},
+		Transactional: true,
+	}
+	req := kafka.NewProduceRequest()
+	req.TransactionalId, req.Acks, req.TimeoutMs = fence.TransactionalId, -1, 10_000
+	data := kwire.Add(&req.TopicData)
+	data.Name = topic
+	kwire.Add(&data.PartitionData).Records = batchOf(t, options, 1, 0)
+
+	conn, err := kapi.Dial(t.Context(), b.Addr, "test")
+	must(t, "Dial", err)
+	defer conn.Close()
+	resp, err := kapi.DoContext(t.Context(), conn, req)
+	must(t, "Produce", err)
+	must(t, "Produce", kapi.Err(resp))
+
+	return func() {
+		_, err := kapi.Ask(t.Context(), c, fence)
+		must(t, "aborting the transaction", err)
 	}
 }
 

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"fmt"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
@@ -27,12 +28,21 @@ func (p *producer) commitOffset(ctx context.Context, group string, of partition,
 
 // resumeOffset returns a group's committed offset or, if it has none, the partition's first.
 func resumeOffset(ctx context.Context, cluster *kapi.Cluster, group string, of partition) (int64, error) {
+	metadata, err := cluster.Metadata(ctx, of.topic)
+	if err != nil {
+		return 0, err
+	}
+	if err := metadata.Topics[0].ErrorCode.Err(); err != nil {
+		return 0, fmt.Errorf("topic %s: %w", of.topic, err)
+	}
+
 	req := kafka.NewOffsetFetchRequest()
 	req.RequireStable = true // Ask retries while a transaction can still change the offset
 	g := kwire.Add(&req.Groups)
 	g.GroupId = group
 	topic := kwire.Add(&g.Topics)
 	topic.Name, topic.PartitionIndexes = of.topic, []int32{of.index}
+	topic.TopicId = metadata.Topics[0].TopicId // or Kafka can return the commit of a deleted topic with this name
 	resp, err := kapi.Ask(ctx, cluster, req)
 	if err != nil {
 		return 0, err

@@ -8,6 +8,7 @@ import (
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
 )
 
 func TestTransactionWithOnlyAnOffset(t *testing.T) {
@@ -31,18 +32,23 @@ func TestResumeOffset(t *testing.T) {
 	for name, test := range map[string]struct {
 		committed int64
 		pending   int64 // of a transaction that completes after the first request, or 0
+		isStale   bool  // the commit is for a deleted topic of the same name
 		want      int64
 	}{
 		"committed":           {committed: 10, want: 10},
 		"committed zero":      {committed: 0, want: 0},
 		"no commit":           {committed: -1, want: first},
 		"pending transaction": {committed: 10, pending: 20, want: 20},
+		"deleted topic":       {committed: 10, isStale: true, want: first},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := fakebroker.NewUnstarted()
 			kapi.Handle(&b.Server, func(_ *kafka.RequestHeader, req *kafka.OffsetFetchRequest, resp *kafka.OffsetFetchResponse) error {
 				result := &resp.Groups[0].Topics[0].Partitions[0]
 				result.CommittedOffset = test.committed
+				if test.isStale && req.Groups[0].Topics[0].TopicId != (kwire.UUID{}) {
+					result.CommittedOffset = -1
+				}
 				if test.pending > 0 && req.RequireStable {
 					result.CommittedOffset, result.ErrorCode = -1, kerror.UnstableOffsetCommit
 					test.committed, test.pending = test.pending, 0
