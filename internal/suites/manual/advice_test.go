@@ -72,7 +72,12 @@ func TestConvertToStandalone(t *testing.T) {
 	r.check(err)
 	r.runArchive(archive)
 
-	r.run(blockWith(t, r.page, "init internal/tmp"))
+	// The step must not delete a directory that the user already has, even one that init accepts.
+	createLauncher := blockWith(t, r.page, "init internal/tmp")
+	r.run("mkdir -p internal/tmp && touch internal/tmp/notes.txt\nset +e\n" + createLauncher)
+	r.run("rm internal/tmp/notes.txt && rmdir internal/tmp || exit")
+
+	r.run(createLauncher)
 	r.run(`sed s,github.com/kgen-go/kgen,example.com/app/internal/kgen, app.go >edited && mv edited app.go`)
 	r.check(os.WriteFile(filepath.Join(r.module, "wire", "doc.go"),
 		[]byte("package wire\n\n"+blockWith(t, r.page, "_run -standalone")), 0o644))
