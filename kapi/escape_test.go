@@ -172,7 +172,24 @@ func TestCoordinatorErrorEscapesGroup(t *testing.T) {
 	wantEscaped(t, err)
 }
 
-func TestDialErrorEscapesAdvertisedHost(t *testing.T) {
+func TestMissingResultEscapesTopic(t *testing.T) {
+	n := newNetwork()
+	on(n, func(_ int32, _ *kafka.ListOffsetsRequest, resp *kafka.ListOffsetsResponse) error {
+		resp.Topics = nil
+		return nil
+	})
+	req := kafka.NewListOffsetsRequest()
+	topic := kwire.Add(&req.Topics)
+	topic.Name = forged
+	kwire.Add(&topic.Partitions)
+
+	_, err := kapi.Ask(t.Context(), must(connectWithoutRetries(t, n, nil)), req)
+
+	wantEscaped(t, err)
+}
+
+// withForgedCoordinator returns a cluster whose coordinators have a forged host. To dial one calls fail.
+func withForgedCoordinator(t *testing.T, fail func(ctx context.Context, addr string) error) *kapi.Cluster {
 	n := newNetwork()
 	on(n, func(_ int32, _ *kafka.FindCoordinatorRequest, resp *kafka.FindCoordinatorResponse) error {
 		resp.Coordinators[0].Host = forged
@@ -182,9 +199,29 @@ func TestDialErrorEscapesAdvertisedHost(t *testing.T) {
 		if strings.HasPrefix(addr, "memory:") {
 			return n.dial(ctx, addr)
 		}
-		return nil, &net.DNSError{Err: "no such host", Name: addr}
+		return nil, fail(ctx, addr)
 	}
-	c := must(connectWithoutRetries(t, n, func(config *kapi.Config) { config.Dial = dial }))
+	return must(connectWithoutRetries(t, n, func(config *kapi.Config) { config.Dial = dial }))
+}
+
+func TestCanceledDialEscapesAdvertisedHost(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	c := withForgedCoordinator(t, func(dialCtx context.Context, _ string) error {
+		cancel()
+		<-dialCtx.Done()
+		return dialCtx.Err()
+	})
+
+	_, err := kapi.Ask(ctx, c, &kafka.HeartbeatRequest{GroupId: "g"})
+
+	wantEscaped(t, err)
+}
+
+func TestDialErrorEscapesAdvertisedHost(t *testing.T) {
+	c := withForgedCoordinator(t, func(_ context.Context, addr string) error {
+		return &net.DNSError{Err: "no such host", Name: addr}
+	})
 
 	_, err := kapi.Ask(t.Context(), c, &kafka.HeartbeatRequest{GroupId: "g"})
 
@@ -208,4 +245,18 @@ func TestTLSErrorEscapesNameInCertificate(t *testing.T) {
 	if !errors.As(err, new(x509.HostnameError)) {
 		t.Errorf("Open() = %v, want it to wrap the error of the verification", err)
 	}
+}
+
+func TestServerEscapesValueOfPanic(t *testing.T) {
+	logged := make(chan error, 1)
+	s := &kapi.Server{Log: func(err error) { logged <- err }}
+	kapi.Handle(s, func(_ *header, req *kafka.HeartbeatRequest, _ *kafka.HeartbeatResponse) error {
+		panic("unknown group " + req.GroupId)
+	})
+	conn := must(kapi.Dial(t.Context(), listen(t, s, nil), "test"))
+	defer conn.Close()
+
+	kapi.Do(conn, &kafka.HeartbeatRequest{GroupId: forged}) // fails, because the server hangs up
+
+	wantErrorText(t, <-logged, "unknown group "+forgedEscaped+"\ngoroutine ")
 }
