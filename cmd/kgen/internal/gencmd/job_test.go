@@ -40,6 +40,12 @@ func TestChooseRecordedFlags(t *testing.T) {
 			keepsInside:  true,
 			keepsOutside: true,
 		},
+		"one directory is diffed": {
+			job:          packageJob{origin: fromCommandLine},
+			mode:         mode{diff: true},
+			keepsInside:  true,
+			keepsOutside: true,
+		},
 		"directive is checked": {
 			job:          packageJob{origin: fromDirective},
 			mode:         mode{check: true},
