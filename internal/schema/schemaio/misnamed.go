@@ -66,16 +66,12 @@ func cutMisnamedExtension(name string) (stem string, found bool) {
 // MisnamedNote names the schemas that were skipped for their extension, or is empty if there are none.
 // It omits a file that another source or an overlay has read.
 func (l Loaded) MisnamedNote() string {
-	isCovered := map[string]bool{} // by ID: the file was read, or is already in the note
-	for _, id := range l.readIDs {
-		isCovered[id] = true
-	}
-
 	var names []string
+	isNamed := map[string]bool{} // several sources can skip the same file
 	for _, file := range l.misnamed {
-		if !isCovered[file.id()] {
+		if id := file.id(); !l.seen[id] && !isNamed[id] {
 			names = append(names, file.String())
-			isCovered[file.id()] = true
+			isNamed[id] = true
 		}
 	}
 
