@@ -6,9 +6,9 @@ import (
 	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
-// A peer's text must not break the line of an error, or control a terminal. Such text is not only
-// its messages: addresses and the names of topics and groups come from responses too. Errors
-// format it with %q, with printable.Line, or with the functions in this file.
+// A peer's text must not break the line of an error or control a terminal. That applies to
+// addresses and to the names of topics and groups too, because they can come from responses.
+// Format such text with %q, with printable.Line, or with the functions in this file.
 
 // partitionLabel identifies a partition in an error message, as in "orders-0".
 func partitionLabel(topic string, partition int32) string {

@@ -188,7 +188,8 @@ func TestMissingResultEscapesTopic(t *testing.T) {
 	wantEscaped(t, err)
 }
 
-// withForgedCoordinator returns a cluster whose coordinators have a forged host. To dial one calls fail.
+// withForgedCoordinator returns a cluster whose coordinators have a forged host.
+// A dial to that host returns the result of fail.
 func withForgedCoordinator(t *testing.T, fail func(ctx context.Context, addr string) error) *kapi.Cluster {
 	n := newNetwork()
 	on(n, func(_ int32, _ *kafka.FindCoordinatorRequest, resp *kafka.FindCoordinatorResponse) error {
