@@ -18,7 +18,7 @@ func partitionLabel(topic string, partition int32) string {
 // escaped returns err if its text is printable. Otherwise it wraps err in an error that escapes the text.
 // It is for errors that are already formatted, such as those of other packages.
 func escaped(err error) error {
-	if err == nil || isPrintable(err.Error()) {
+	if err == nil || isPrintable(fmt.Sprint(err)) { // unlike Error, Sprint tolerates a nil pointer
 		return err
 	}
 	return &escapedError{err}

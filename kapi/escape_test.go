@@ -261,3 +261,18 @@ func TestServerEscapesValueOfPanic(t *testing.T) {
 
 	wantErrorText(t, <-logged, "unknown group "+forgedEscaped+"\ngoroutine ")
 }
+
+type reasonError struct{ reason string }
+
+func (e *reasonError) Error() string { return e.reason }
+
+func TestTLSErrorToleratesNilPointer(t *testing.T) {
+	cert, roots := certificate(t)
+	addr := listen(t, new(kapi.Server), &tls.Config{Certificates: []tls.Certificate{cert}})
+	nilPointer := func(tls.ConnectionState) error { return (*reasonError)(nil) }
+	config := kapi.Config{TLS: &tls.Config{RootCAs: roots, VerifyConnection: nilPointer}}
+
+	_, err := config.Open(t.Context(), addr)
+
+	wantErrorText(t, err, "TLS handshake with "+addr+": <nil>")
+}
