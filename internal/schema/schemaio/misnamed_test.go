@@ -55,6 +55,7 @@ func TestDirectoryNamesMisnamedSchema(t *testing.T) {
 func TestMisnamedNoteCoversAllSources(t *testing.T) {
 	files := map[string]string{
 		"base/A.json":  aSchema,
+		"fork/B.jsonc": aSchema,
 		"s/A.json":     aSchema,
 		"s/B.jsonc":    aSchema,
 		"s/C.json.txt": aSchema,
@@ -73,6 +74,7 @@ func TestMisnamedNoteCoversAllSources(t *testing.T) {
 		"overlay":                    {[]string{"base"}, []string{"s"}, skipping("s/B.jsonc, s/C.json.txt")},
 		"both source and overlay":    {[]string{"s"}, []string{"s"}, skipping("s/B.jsonc, s/C.json.txt")},
 		"also named as a source":     {[]string{"s", "s/B.jsonc"}, nil, skipping("s/C.json.txt")},
+		"also named as an overlay":   {[]string{"base", "fork/B.jsonc"}, []string{"s", "s/B.jsonc"}, skipping("s/C.json.txt")},
 		"source in an overlay":       {[]string{"base", "s/B.jsonc"}, []string{"s"}, skipping("s/C.json.txt")},
 		"pattern has a note already": {[]string{"s/*"}, nil, skipping("s/C.json.txt")},
 		"pattern and the file":       {[]string{"s/*", "./s/C.json.txt"}, nil, ""},
