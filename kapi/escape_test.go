@@ -232,6 +232,35 @@ func TestDialErrorEscapesAdvertisedHost(t *testing.T) {
 	}
 }
 
+// Programs may compare the error of their own dial function, or assert its type.
+func TestDialErrorIsNotWrappedForPrintableAddress(t *testing.T) {
+	want := errors.New("all proxies failed:\nconnection refused") // not printable, unlike the address
+	config := kapi.Config{Dial: func(context.Context, string) (net.Conn, error) { return nil, want }}
+
+	_, err := config.Open(t.Context(), "memory:0")
+
+	if err != want {
+		t.Errorf("Open() = %q (%[1]T), want the dial's own error, %q (%[2]T)", err, want)
+	}
+}
+
+func TestMovedBrokerErrorEscapesAdvertisedHost(t *testing.T) {
+	n := newNetwork()
+	on(n, func(_ int32, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
+		resp.ClusterId = kwire.StringOf("cluster")
+		resp.Brokers = []kafka.MetadataResponseBroker{{NodeId: 1, Host: forged, Port: 2}} // the port leads to broker 2
+		return nil
+	})
+	kapi.Handle(&n.brokers[2], func(*header, *kafka.ApiVersionsRequest, *kafka.ApiVersionsResponse) error {
+		return kerror.RebootstrapRequired.Err()
+	})
+
+	_, err := must(connectWithoutRetries(t, n, nil)).Broker(t.Context(), 1)
+
+	wantEscaped(t, err)
+	wantErrorText(t, err, "now leads to a different broker")
+}
+
 func TestTLSErrorEscapesNameInCertificate(t *testing.T) {
 	cert, roots := certificate(t)
 	addr := listen(t, new(kapi.Server), &tls.Config{Certificates: []tls.Certificate{cert}})
