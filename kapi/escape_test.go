@@ -234,7 +234,7 @@ func TestDialErrorEscapesAdvertisedHost(t *testing.T) {
 
 // Programs may compare the error of their own dial function, or assert its type.
 func TestDialErrorIsNotWrappedForPrintableAddress(t *testing.T) {
-	want := errors.New("all proxies failed:\nconnection refused") // not printable, unlike the address
+	want := errors.New("all proxies failed:\nconnection refused") // has a line break, because a printable error is never wrapped
 	config := kapi.Config{Dial: func(context.Context, string) (net.Conn, error) { return nil, want }}
 
 	_, err := config.Open(t.Context(), "memory:0")

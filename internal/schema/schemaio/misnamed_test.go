@@ -55,7 +55,7 @@ func TestDirectoryNamesMisnamedSchema(t *testing.T) {
 func TestMisnamedNoteCoversAllSources(t *testing.T) {
 	files := map[string]string{
 		"base/A.json":  aSchema,
-		"fork/B.jsonc": aSchema,
+		"fork/B.jsonc": aSchema, // for the overlay s/B.jsonc to replace
 		"s/A.json":     aSchema,
 		"s/B.jsonc":    aSchema,
 		"s/C.json.txt": aSchema,
