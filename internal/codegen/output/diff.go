@@ -2,9 +2,13 @@ package output
 
 import (
 	"bytes"
+	"fmt"
 	"path"
+	"strings"
 
 	"github.com/rogpeppe/go-internal/diff"
+
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // Diff returns the changes that Apply would make, as a unified diff for git
@@ -27,7 +31,26 @@ func (p *Plan) Diff(prefix string) []byte {
 		case Remove:
 			newName = none
 		}
-		out.Write(diff.Diff(oldName, c.old, newName, c.new))
+		out.Write(diff.Diff(patchName(oldName), c.old, patchName(newName), c.new))
 	}
 	return out.Bytes()
+}
+
+// patchName returns name unchanged if it is printable. Otherwise it quotes name as a C string,
+// which git apply and GNU patch understand. They would take Go's escapes literally, or reject them.
+func patchName(name string) string {
+	if printable.Line(name) == name {
+		return name
+	}
+
+	var b strings.Builder
+	for _, c := range []byte(name) {
+		isPlain := ' ' <= c && c <= '~' && c != '"' && c != '\\'
+		if isPlain {
+			b.WriteByte(c)
+		} else {
+			fmt.Fprintf(&b, `\%03o`, c)
+		}
+	}
+	return `"` + b.String() + `"`
 }

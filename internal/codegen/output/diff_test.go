@@ -110,3 +110,52 @@ func TestDiffApplies(t *testing.T) {
 		t.Errorf("files (-written +patched):\n%s", d)
 	}
 }
+
+func TestDiffQuotesUnprintablePaths(t *testing.T) {
+	for name, tt := range map[string]struct{ dir, want string }{
+		"printable":  {"my Gro\u0308ße", "b/my Gro\u0308ße/new.go"},
+		"line_break": {"a\n::error::\t\"b\\", `"b/a\012::error::\011\042b\134/new.go"`},
+		"terminal":   {"a\x1b[2J b", `"b/a\033[2J b/new.go"`},
+		"direction":  {"é\u202e1", `"b/\303\251\342\200\2561/new.go"`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			old := map[string]string{"changed.go": generated("// old\n"), "stale.go": generated("")}
+			want := map[string]string{"changed.go": generated("// new\n"), "new.go": generated("")}
+			plan := compare(t, writeTree(t, old),
+				File{"changed.go", []byte(want["changed.go"])},
+				File{"new.go", []byte(want["new.go"])},
+			)
+
+			patch := string(plan.Diff(tt.dir))
+
+			if !strings.Contains(patch, "\n--- /dev/null\n+++ "+tt.want+"\n") {
+				t.Errorf("the patch does not create %s:\n%q", tt.want, patch)
+			}
+			if d := cmp.Diff(want, applyIn(t, tt.dir, old, patch)); d != "" {
+				t.Errorf("files (-want +patched):\n%s", d)
+			}
+		})
+	}
+}
+
+// applyIn writes files to a directory called name, runs git apply in its parent, and returns the files after that.
+func applyIn(t *testing.T, name string, files map[string]string, patch string) map[string]string {
+	t.Helper()
+	if _, err := exec.LookPath("git"); err != nil {
+		t.Skip("needs git")
+	}
+	root := t.TempDir()
+	dir := filepath.Join(root, name)
+	if err := os.Rename(writeTree(t, files), dir); err != nil {
+		t.Skipf("%q cannot be the name of a directory here: %v", name, err)
+	}
+
+	cmd := exec.Command("git", "apply", "-")
+	cmd.Dir = root
+	cmd.Env = append(gitrepo.Isolated(t, os.Environ()), "GIT_CEILING_DIRECTORIES="+filepath.Dir(root))
+	cmd.Stdin = strings.NewReader(patch)
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Fatalf("git apply: %v\n%s", err, out)
+	}
+	return readTree(t, dir)
+}
