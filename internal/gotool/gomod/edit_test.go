@@ -4,8 +4,11 @@ import (
 	"io/fs"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"testing"
 	"testing/fstest"
+
+	"github.com/google/go-cmp/cmp"
 )
 
 // In kgen's own clone, the command belongs to the main module, so the go command would stamp it.
@@ -42,4 +45,53 @@ func TestAddKgenWhereGitCannotReadTheClone(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestChangesEscapePaths(t *testing.T) {
+	const start = "module example.com/app\n\ngo 1.24.0\n"
+
+	got := changesBetween(t,
+		map[string]string{"go.mod": start},
+		map[string]string{"go.mod": start + `replace example.com/lib => "../é\u202e\x1b[2J"` + "\n"},
+	)
+
+	want := []string{`Added to go.mod: replace example.com/lib => ../é\u202e\x1b[2J`}
+	if d := cmp.Diff(want, got); d != "" {
+		t.Errorf("changes (-want +got):\n%s", d)
+	}
+}
+
+// changesBetween returns the description of an edit that replaces the files of a module.
+func changesBetween(t *testing.T, before, after map[string]string) []string {
+	t.Helper()
+	if _, err := exec.LookPath("go"); err != nil {
+		t.Skip("needs the go command")
+	}
+	t.Setenv("GOPROXY", "off")
+	t.Setenv("GOTOOLCHAIN", "local")
+
+	m := &Module{Dir: t.TempDir()}
+	if before["go.work"] != "" {
+		m.Workspace = filepath.Join(m.Dir, "go.work")
+	}
+	write := func(files map[string]string) {
+		for name, text := range files {
+			if err := os.WriteFile(filepath.Join(m.Dir, name), []byte(text), 0o644); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+
+	write(before)
+	edit, err := m.Edit(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	write(after)
+	changes, err := edit.Changes(t.Context(), "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return changes
 }

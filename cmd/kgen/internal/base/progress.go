@@ -5,6 +5,8 @@ import (
 	"io"
 	"os"
 	"time"
+
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // Announce prints what kgen is doing if that takes longer than a second. Call the
@@ -17,7 +19,7 @@ func Announce(w io.Writer, work string) (done func()) {
 		defer close(stopped)
 		select {
 		case <-timer.C:
-			fmt.Fprintf(w, "kgen: %s\n", work)
+			fmt.Fprintf(w, "kgen: %s\n", printable.Line(work))
 		case <-finished:
 			timer.Stop()
 		}

@@ -10,13 +10,12 @@ import (
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/inspect/site"
 	"github.com/kgen-go/kgen/internal/inspect/summary"
-	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // summarize prints tables for a capture or a log segment.
 func summarize(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio, in *source) error {
 	if base.IsTerminal(std.Err) {
-		defer base.Announce(std.Err, "reading "+printable.Line(in.name))()
+		defer base.Announce(std.Err, "reading "+in.name)()
 	}
 
 	var err error
