@@ -56,6 +56,7 @@ func TestVersionsSets(t *testing.T) {
 	tests := []struct{ a, b, both string }{
 		{"0-5", "3+", "3-5"}, {"0-5", "6+", "none"}, {"1-2", "0-9", "1-2"}, {"3", "3", "3"},
 		{"0+", "none", "none"}, {"none", "none", "none"}, {"2+", "4+", "4+"}, {"0-1", "1-2", "1"},
+		{"3+", "none", "none"}, // a range contains the empty one, whatever its bounds
 	}
 	for _, test := range tests {
 		a, b, both := versions(t, test.a), versions(t, test.b), versions(t, test.both)
