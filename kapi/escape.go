@@ -18,10 +18,17 @@ func partitionLabel(topic string, partition int32) string {
 // escaped returns err if its text is printable. Otherwise it wraps err in an error that escapes the text.
 // It is for errors that are already formatted, such as those of other packages.
 func escaped(err error) error {
-	if err == nil || isPrintable(fmt.Sprint(err)) { // unlike Error, Sprint tolerates a nil pointer
+	if err == nil || isPrintable(errorText(err)) {
 		return err
 	}
 	return &escapedError{err}
+}
+
+// errorText returns err.Error(), or "" if that panics, as it can for a nil pointer. Package fmt
+// tolerates the panic too, but would prefer a Format method, whose text can differ.
+func errorText(err error) string {
+	defer func() { _ = recover() }()
+	return err.Error()
 }
 
 func isPrintable(text string) bool { return printable.Line(text) == text }

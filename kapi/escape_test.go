@@ -5,6 +5,8 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
+	"fmt"
+	"io"
 	"net"
 	"strings"
 	"testing"
@@ -230,6 +232,36 @@ func TestDialErrorEscapesAdvertisedHost(t *testing.T) {
 	if !errors.As(err, new(*net.DNSError)) {
 		t.Errorf("Ask() = %v, want it to wrap the error of the dial", err)
 	}
+}
+
+// A twoTextError prints one text with %v, and returns another from Error.
+type twoTextError struct{ formatted, returned string }
+
+func (e *twoTextError) Error() string              { return e.returned }
+func (e *twoTextError) Format(f fmt.State, _ rune) { io.WriteString(f, e.formatted) }
+
+func TestDialErrorIsEscapedByTextOfErrorMethod(t *testing.T) {
+	openWith := func(dialErr error) error {
+		config := kapi.Config{Dial: func(context.Context, string) (net.Conn, error) { return nil, dialErr }}
+		_, err := config.Open(t.Context(), forged+":0")
+		return err
+	}
+
+	t.Run("only Error has a line break", func(t *testing.T) {
+		wantEscaped(t, openWith(&twoTextError{formatted: "no route", returned: "no route to " + forged}))
+	})
+	t.Run("only Format has a line break", func(t *testing.T) {
+		want := &twoTextError{formatted: "no route\nin dial", returned: "no route"}
+		if err := openWith(want); err != want {
+			t.Errorf("Open() returned a %T, want the dial's own error", err)
+		}
+	})
+	t.Run("Error panics", func(t *testing.T) {
+		want := (*reasonError)(nil)
+		if err := openWith(want); err != want {
+			t.Errorf("Open() returned a %T, want the dial's own error", err)
+		}
+	})
 }
 
 // Programs may compare the error of their own dial function, or assert its type.
