@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+
+	"github.com/kgen-go/kgen/internal/gotool/osfile"
 )
 
 // A table is a file to write.
@@ -30,7 +32,7 @@ func save(dir string, tables ...table) error {
 		if info, err := os.Lstat(path); err == nil && !info.Mode().IsRegular() {
 			return fmt.Errorf("%s is not a regular file: not overwritten", path)
 		}
-		if err := os.WriteFile(filepath.Join(staging, t.name), t.rows, 0o644); err != nil {
+		if err := os.WriteFile(filepath.Join(staging, t.name), t.rows, osfile.LimitPerm(path, 0o644)); err != nil {
 			return writeError(path, err)
 		}
 	}

@@ -12,6 +12,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/kgen-go/kgen/internal/gotool/osfile"
 )
 
 const stagingPrefix = ".kgen-pull-"
@@ -107,8 +109,7 @@ func (d *directory) stage(s step, staged string) error {
 	if err := os.WriteFile(staged, []byte(styledLike(old, s.text)), mode); err != nil {
 		return err
 	}
-	os.Chmod(staged, mode) // overrides the umask, if the file system has permissions
-	return nil
+	return osfile.RestorePerm(staged, mode)
 }
 
 func (d *directory) perform(s step, staged string) error {

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"syscall"
 	"testing"
+
+	"github.com/kgen-go/kgen/internal/testing/diskfault"
 )
 
 func TestFixKeepsOwner(t *testing.T) {
@@ -53,6 +55,40 @@ func TestFailedFixLeavesFileUnchanged(t *testing.T) {
 
 			if got, _ := os.ReadFile(path); !bytes.Equal(got, old) {
 				t.Errorf("the file has changed to %d bytes that start with %.10q", len(got), got)
+			}
+			if entries, _ := os.ReadDir(dir); len(entries) != 1 {
+				t.Errorf("the directory has %v, want only the file", entries)
+			}
+		})
+	}
+}
+
+func TestFixOnLimitedFileSystem(t *testing.T) {
+	tests := []struct {
+		name    string
+		faults  diskfault.Faults
+		wantErr error
+		want    string
+	}{
+		{"no fsync and no chmod", diskfault.Faults{Sync: syscall.EINVAL, Chmod: syscall.EPERM}, nil, "new"},
+		{"the disk fails in fsync", diskfault.Faults{Sync: syscall.EIO}, syscall.EIO, "original"},
+		{"only close reports a full disk", diskfault.Faults{Sync: syscall.EINVAL, Close: syscall.ENOSPC}, syscall.ENOSPC, "original"},
+	}
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			dir := t.TempDir()
+			path := filepath.Join(dir, "p.go")
+			if err := os.WriteFile(path, []byte("original"), 0o644); err != nil {
+				t.Fatal(err)
+			}
+
+			err := test.faults.Run(t, func() error { return rewriteFile(path, []byte("original"), []byte("new")) })
+
+			if !errors.Is(err, test.wantErr) {
+				t.Errorf("rewriteFile = %v, want %v", err, test.wantErr)
+			}
+			if got, _ := os.ReadFile(path); string(got) != test.want {
+				t.Errorf("the file has %q, want %q", got, test.want)
 			}
 			if entries, _ := os.ReadDir(dir); len(entries) != 1 {
 				t.Errorf("the directory has %v, want only the file", entries)

@@ -1,0 +1,48 @@
+// Package osfile helps to replace files, also on file systems that lack fsync or refuse
+// chmod, as some network shares do.
+package osfile
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"runtime"
+	"syscall"
+)
+
+// IsUnsupported reports whether err, from Sync or Chmod, means that the file system lacks
+// that operation. Without Sync, a delayed write can still fail in Close.
+func IsUnsupported(err error) bool {
+	const invalidFunction = syscall.Errno(1) // what Windows returns in place of EINVAL
+	if runtime.GOOS == "windows" && errors.Is(err, invalidFunction) {
+		return true
+	}
+	return errors.Is(err, errors.ErrUnsupported) || errors.Is(err, syscall.EINVAL)
+}
+
+// RestorePerm gives a file that was created with perm the permissions that the umask has removed.
+// A refusal is no error, unless the file system has given the file permissions beyond perm.
+func RestorePerm(path string, perm fs.FileMode) error {
+	err := os.Chmod(path, perm)
+	if isRefusal := errors.Is(err, fs.ErrPermission) || IsUnsupported(err); !isRefusal {
+		return err
+	}
+
+	info, statErr := os.Stat(path)
+	if statErr != nil {
+		return statErr
+	}
+	if info.Mode().Perm()&^perm != 0 {
+		return err
+	}
+	return nil
+}
+
+// LimitPerm returns perm without the permissions that the file at path lacks, if there is one.
+// A file that is created with the result can replace that file, and gives nobody new access.
+func LimitPerm(path string, perm fs.FileMode) fs.FileMode {
+	if info, err := os.Stat(path); err == nil {
+		return perm & info.Mode().Perm()
+	}
+	return perm
+}

@@ -1,0 +1,48 @@
+package pull
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"syscall"
+	"testing"
+
+	"github.com/kgen-go/kgen/internal/testing/diskfault"
+)
+
+func TestApplyWhenChmodFails(t *testing.T) {
+	tests := []struct {
+		name    string
+		chmod   syscall.Errno
+		wantErr error
+		want    string
+	}{
+		{"the file system refuses", syscall.EPERM, nil, theirText},
+		{"the disk fails", syscall.EIO, syscall.EIO, baseText},
+	}
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			path := t.TempDir()
+			check(t, os.WriteFile(filepath.Join(path, "A.json"), []byte(baseText), 0o600))
+			dir, err := readDirectory(path)
+			check(t, err)
+			p := &plan{
+				dir:      dir,
+				upstream: &snapshot{record: dir.record, texts: files{"A.json": theirText}},
+				result:   Result{Changed: []string{"A.json"}},
+			}
+
+			err = diskfault.Faults{Chmod: test.chmod}.Run(t, func() error { return p.apply(t.Context()) })
+
+			if !errors.Is(err, test.wantErr) {
+				t.Errorf("apply = %v, want %v", err, test.wantErr)
+			}
+			wantFiles(t, path, files{"A.json": test.want})
+			info, err := os.Stat(filepath.Join(path, "A.json"))
+			check(t, err)
+			if info.Mode() != 0o600 {
+				t.Errorf("mode %o, want 600 as before", info.Mode())
+			}
+		})
+	}
+}
