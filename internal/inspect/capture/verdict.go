@@ -32,6 +32,8 @@ func (c *conversation) judgeRequest(s *side, at int) verdict {
 	switch data := s.data[at:]; {
 	case c.client == nil && c.opener == c.other(s):
 		return no // only clients open connections
+	case !hasValidLengths(data):
+		return no // the tests below imply this, but are too slow for every offset
 	case c.looksLikeRequest(data):
 		return c.judgeKnownRequest(s, at)
 	case s.startsPacket(at) && c.looksOlderThanSchemas(data):
