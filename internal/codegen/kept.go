@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // Kept holds the stale files that -keep-stale leaves in a package, and what they declare.
@@ -34,7 +35,7 @@ func (k Kept) Check(files []output.File) error {
 		for _, name := range slices.Sorted(maps.Keys(affected[i].declarations())) {
 			if d := k.code.declared[name]; d != nil && buildTogether(d.condition, condition) {
 				return fmt.Errorf("-keep-stale would keep %s, which declares the same names as the new code; "+
-					"regenerate once without the flag", d.path)
+					"regenerate once without the flag", printable.Line(d.path))
 			}
 		}
 	}

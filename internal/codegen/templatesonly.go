@@ -12,6 +12,7 @@ import (
 	"github.com/kgen-go/kgen/internal/codegen/output"
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/text/phrase"
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // onlyTemplateFiles returns the output of -templates-only.
@@ -54,7 +55,7 @@ func CheckNoCodec(dir string, old []output.File) error {
 		names = append(names[:maxNames-1], fmt.Sprintf("%d other files with kgen's header", len(names)-maxNames+1))
 	}
 	return fmt.Errorf("directory %s holds a codec from kgen, which -templates-only would remove; "+
-		"choose another -out, or delete %s", dir, phrase.And(names))
+		"choose another -out, or delete %s", printable.Line(dir), phrase.And(names))
 }
 
 // checkSkipped returns an error if the user's templates have skipped a file with the name of one of
@@ -63,7 +64,7 @@ func checkSkipped(skipped []string, own []output.File) error {
 	for _, f := range own {
 		if slices.Contains(skipped, f.Name) {
 			return fmt.Errorf("a template prints nothing for %s, which is one of kgen's own files; "+
-				"add -templates-only, or rename the template", f.Name)
+				"add -templates-only, or rename the template", printable.Line(f.Name))
 		}
 	}
 	return nil
@@ -75,7 +76,7 @@ func checkNoMixture(kept, files []output.File) error {
 	for _, f := range kept {
 		if output.IsTemplatesOnly(f) != templatesOnly {
 			return fmt.Errorf("-keep-stale would keep %s, and mix files generated with and without -templates-only; "+
-				"regenerate once without -keep-stale", f.Name)
+				"regenerate once without -keep-stale", printable.Line(f.Name))
 		}
 	}
 	return nil

@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // A directory has the user's files as they were before the pull.
@@ -44,14 +46,15 @@ func readDirectory(path string) (*directory, error) {
 func (d *directory) recordError(err error) error {
 	if errors.Is(err, errConflict) {
 		return fmt.Errorf("cannot use %s: %w\ngit may have mixed two revisions, even in files without a conflict; "+
-			"abort, pull the same revision on both branches, and then merge them", d.join(recordName), err)
+			"abort, pull the same revision on both branches, and then merge them", printable.Line(d.join(recordName)), err)
 	}
 
 	remedy := "restore the version that belongs to the schemas"
 	if errors.Is(err, errUnknownKey) {
 		remedy = "use a newer kgen"
 	}
-	return fmt.Errorf("cannot use %s: %w\n%s, or move the file away if kgen pull did not write it", d.join(recordName), err, remedy)
+	return fmt.Errorf("cannot use %s: %w\n%s, or move the file away if kgen pull did not write it",
+		printable.Line(d.join(recordName)), err, remedy)
 }
 
 func (d *directory) read(entry fs.DirEntry) error {
@@ -77,7 +80,7 @@ func (d *directory) checkNotProject() error {
 	for _, name := range []string{"go.mod", ".git"} {
 		if _, found := d.modes[name]; found {
 			return fmt.Errorf("cannot pull into a directory with %s, whose LICENSE is your project's; "+
-				"name a subdirectory, such as %s", name, d.join("upstream"))
+				"name a subdirectory, such as %s", name, printable.Line(d.join("upstream")))
 		}
 	}
 	return nil
@@ -117,7 +120,7 @@ func (d *directory) join(name string) string { return filepath.Join(d.path, name
 func (d *directory) list(names []string) string {
 	var b strings.Builder
 	for _, name := range names {
-		b.WriteString("\n\t" + d.join(name))
+		b.WriteString("\n\t" + printable.Line(d.join(name)))
 	}
 	return b.String()
 }

@@ -9,6 +9,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // A plan has everything that a pull will write.
@@ -25,7 +27,7 @@ func newPlan(ctx context.Context, dir *directory, upstream *snapshot) (*plan, er
 	if pending := dir.record.pending; pending != "" && pending != upstream.record.content() {
 		commit, path, _ := strings.Cut(pending, " ")
 		return nil, fmt.Errorf("a pull into %s was interrupted; first repeat that command, "+
-			"or pull its commit, %s, with the same -from and -path %s", dir.path, commit, path)
+			"or pull its commit, %s, with the same -from and -path %s", printable.Line(dir.path), commit, path)
 	}
 
 	p := &plan{
@@ -92,7 +94,7 @@ func blockedError(dir *directory, names []string) error {
 	return fmt.Errorf("these files differ from upstream, and no SOURCE says where they came from:%s\n"+
 		"if they are unedited copies or unrelated files, move them away and pull again\n"+
 		"to keep your edits, pull their original revision into an empty directory, copy its SOURCE to %s, and pull again",
-		dir.list(names), dir.path)
+		dir.list(names), printable.Line(dir.path))
 }
 
 // checkNames returns an error if a new file would replace a link or a directory or, where
@@ -114,9 +116,10 @@ func (p *plan) checkNames() error {
 		case "":
 			taken[strings.ToLower(name)] = name
 		case name:
-			return fmt.Errorf("%s is not a regular file; move it away, and pull again", p.dir.join(name))
+			return fmt.Errorf("%s is not a regular file; move it away, and pull again", printable.Line(p.dir.join(name)))
 		default:
-			return fmt.Errorf("%s and the new file %s differ only in case; rename one, and pull again", p.dir.join(other), name)
+			return fmt.Errorf("%s and the new file %s differ only in case; rename one, and pull again",
+				printable.Line(p.dir.join(other)), name)
 		}
 	}
 	return nil

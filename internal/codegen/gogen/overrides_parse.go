@@ -8,6 +8,8 @@ import (
 	"strings"
 	"text/template"
 	"text/template/parse"
+
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // parseOverrides returns a copy of the built-in templates with the overrides in their place.
@@ -65,7 +67,7 @@ func checkUsed(own *template.Template) error {
 		isNew := builtIn().Lookup(t.Name()) == nil && !parse.IsEmptyTree(t.Root)
 		if isNew && !strings.Contains(calls.String(), "{{template "+strconv.Quote(t.Name())) {
 			return fmt.Errorf("%s: template %q does not replace a template of kgen, and no template uses it",
-				t.ParseName, t.Name())
+				printable.Line(t.ParseName), t.Name())
 		}
 	}
 	return nil
