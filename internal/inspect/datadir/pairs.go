@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"encoding/json"
 	"strings"
+
+	"github.com/kgen-go/kgen/internal/text/jsonsyntax"
 )
 
 // pairFiles has the files of names and values, which are recognized by their names
@@ -71,5 +73,5 @@ func (l *listing) invalidJSON(offset int64, separator string, err error) {
 	const space = " \t\r\n"
 	rest := bytes.TrimLeft(l.data[offset:], space)
 	rest = bytes.TrimLeft(bytes.TrimPrefix(rest, []byte(separator)), space)
-	l.problem("at byte %d: invalid JSON: %v", len(l.data)-len(rest), err)
+	l.problem("at byte %d: invalid JSON: %v", len(l.data)-len(rest), jsonsyntax.Correct(err, l.data))
 }
