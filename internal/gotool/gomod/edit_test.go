@@ -5,6 +5,8 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
+	"strings"
 	"testing"
 	"testing/fstest"
 
@@ -58,6 +60,49 @@ func TestChangesEscapePaths(t *testing.T) {
 	want := []string{`Added to go.mod: replace example.com/lib => ../é\u202e\x1b[2J`}
 	if d := cmp.Diff(want, got); d != "" {
 		t.Errorf("changes (-want +got):\n%s", d)
+	}
+}
+
+func TestNoteOnRaisedGoLine(t *testing.T) {
+	const (
+		link   = "; see https://go.dev/doc/godebug."
+		module = "Note: the new go line in go.mod also changes the module's GODEBUG defaults and the checks of go vet" + link
+		loops  = " As of go 1.22, loop variables are per iteration. This affects the whole module."
+		both   = "Note: the new go lines also change the workspace's GODEBUG defaults and the checks of go vet in this module" + link
+		member = "Note: the new go line in go.mod also changes the checks of go vet and, " +
+			"outside the workspace, the module's GODEBUG defaults" + link
+		workspace = "Note: the new go line also changes the workspace's GODEBUG defaults" + link
+	)
+	files := func(mod, work string) map[string]string {
+		all := map[string]string{"go.mod": "module example.com/app\n" + mod + "\n"}
+		if work != "" {
+			all["go.work"] = work + "\nuse .\n"
+		}
+		return all
+	}
+
+	for name, tt := range map[string]struct {
+		before, after map[string]string
+		want          string
+	}{
+		"unchanged":          {files("go 1.24.0", ""), files("go 1.24.0", ""), ""},
+		"patch":              {files("go 1.24", ""), files("go 1.24.0", ""), ""},
+		"prerelease":         {files("go 1.24rc1", ""), files("go 1.24.0", ""), ""},
+		"release":            {files("go 1.22.3", ""), files("go 1.24.0", ""), module},
+		"old_loops":          {files("go 1.9", ""), files("go 1.24.0", ""), module + loops},
+		"no_go_line":         {files("", ""), files("go 1.24.0", ""), module + loops},
+		"with_workspace":     {files("go 1.21", "go 1.23"), files("go 1.24.0", "go 1.24.0"), both + loops},
+		"patch_of_workspace": {files("go 1.23", "go 1.24"), files("go 1.24.0", "go 1.24.0"), member},
+		"only_workspace":     {files("go 1.24.0", "go 1.23"), files("go 1.24.0", "go 1.24.0"), workspace},
+	} {
+		t.Run(name, func(t *testing.T) {
+			changes := changesBetween(t, tt.before, tt.after)
+
+			notes := slices.DeleteFunc(changes, func(line string) bool { return !strings.HasPrefix(line, "Note:") })
+			if d := cmp.Diff(tt.want, strings.Join(notes, "\n")); d != "" {
+				t.Errorf("notes (-want +got):\n%s", d)
+			}
+		})
 	}
 }
 
