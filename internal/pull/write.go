@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/internal/gotool/osfile"
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 const stagingPrefix = ".kgen-pull-"
@@ -126,7 +127,7 @@ func (d *directory) checkUnchanged() error {
 		return err
 	}
 	if !maps.Equal(now.texts, d.texts) {
-		return fmt.Errorf("a file in %s has changed during the download; pull again", d.path)
+		return fmt.Errorf("a file in %s has changed during the download; pull again", printable.Line(d.path))
 	}
 	return nil
 }

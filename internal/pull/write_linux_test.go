@@ -46,3 +46,9 @@ func TestApplyWhenChmodFails(t *testing.T) {
 		})
 	}
 }
+
+func TestErrorAboutSavedFileEscapesDirectory(t *testing.T) {
+	dir := &directory{path: filepath.Join(t.TempDir(), "a\nb"), texts: files{"A.json": baseText}}
+
+	wantError(t, dir.checkUnchanged(), `a\nb has changed`)
+}

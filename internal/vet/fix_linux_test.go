@@ -5,6 +5,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"strings"
 	"syscall"
 	"testing"
 
@@ -94,6 +95,17 @@ func TestFixOnLimitedFileSystem(t *testing.T) {
 				t.Errorf("the directory has %v, want only the file", entries)
 			}
 		})
+	}
+}
+
+func TestFixErrorEscapesPath(t *testing.T) {
+	d := Diagnostic{fix: new(edit)}
+	d.Pos.Filename = filepath.Join(t.TempDir(), "a\nb.go")
+
+	_, err := Fix([]Diagnostic{d})
+
+	if want := `a\nb.go: `; err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("Fix = %q, want an error with %s", err, want)
 	}
 }
 

@@ -1,9 +1,11 @@
 package output
 
 import (
+	"context"
 	"errors"
 	"os"
 	"path/filepath"
+	"strings"
 	"syscall"
 	"testing"
 
@@ -51,6 +53,38 @@ func TestWriteOnLimitedFileSystem(t *testing.T) {
 			}
 			if mode := stat(t, dir, "changed.go").Mode(); mode != 0o600 {
 				t.Errorf("changed.go has mode %o, want 600 as before", mode)
+			}
+		})
+	}
+}
+
+func TestWriteErrorsEscapeDirectory(t *testing.T) {
+	canceled, cancel := context.WithCancel(t.Context())
+	cancel()
+	tests := map[string]func(*testing.T, *Plan) error{
+		"canceled": func(_ *testing.T, p *Plan) error { return p.write(canceled) },
+		"failing disk": func(t *testing.T, p *Plan) error {
+			return diskfault.Faults{Sync: syscall.EIO}.Run(t, func() error { return p.write(t.Context()) })
+		},
+		"directory in the way": func(t *testing.T, p *Plan) error {
+			if err := os.MkdirAll(filepath.Join(p.Dir, "a.go", "sub"), 0o755); err != nil {
+				t.Fatal(err)
+			}
+			return p.write(t.Context())
+		},
+		"link": func(t *testing.T, p *Plan) error {
+			p.Changes[0].linked = true
+			return p.write(t.Context())
+		},
+	}
+	for name, write := range tests {
+		t.Run(name, func(t *testing.T) {
+			plan := compare(t, filepath.Join(t.TempDir(), "a\nb"), File{"a.go", []byte(generated(""))})
+
+			err := write(t, plan)
+
+			if err == nil || !strings.Contains(err.Error(), `a\nb`) {
+				t.Errorf("write = %q, want an error with the escaped directory", err)
 			}
 		})
 	}
