@@ -16,17 +16,21 @@ type codeTree struct {
 	versions Range     // those that have the field and all that enclose it
 	complete Range     // those that also have every code in it
 	fields   []codeTree
+	unset    kerror.Code // the default of a code
 }
 
 var everyVersion = Range{0, math.MaxInt16}
 
 // newCodeTree returns the tree for a value of type t, which holds one or more structs s in the given versions.
 func newCodeTree(s *kreflect.Struct, t reflect.Type, prefix string, versions Range) codeTree {
-	if t.Kind() != reflect.Struct {
+	if t.Kind() == reflect.Pointer || t.Kind() == reflect.Slice {
 		t = t.Elem()
 	}
-
 	tree := codeTree{versions: versions, complete: versions}
+	if t.Kind() != reflect.Struct {
+		return tree // a type that embeds the response has shadowed the field
+	}
+
 	for _, f := range s.Fields {
 		path, index := prefix+f.GoName, fieldIndex(t, f.GoName)
 		present := versions.common(Range{f.Versions.Low, f.Versions.High})
@@ -37,6 +41,7 @@ func newCodeTree(s *kreflect.Struct, t reflect.Type, prefix string, versions Ran
 		}
 		if len(inner.fields) > 0 || reportsFailure(f) {
 			inner.path, inner.index = path, index
+			inner.unset, _ = f.Default().(kerror.Code)
 			tree.fields = append(tree.fields, inner)
 			tree.complete = tree.complete.common(inner.complete)
 		}
@@ -52,24 +57,26 @@ func reportsFailure(f *kreflect.Field) bool {
 	return f.IsErrorCode() && (f.Tagged.Empty() || isMainCode)
 }
 
-// firstSet returns the first code other than None in v, a value that t describes, and its path.
-// It visits only the fields for which visit is true.
-func (t *codeTree) firstSet(v reflect.Value, visit func(*codeTree) bool) (path string, code kerror.Code) {
+// firstSet returns the first code in v that is neither None nor its default, and the field that holds it.
+// If there is none, field is nil. t describes v, and only the fields for which visit is true are searched.
+func (t *codeTree) firstSet(v reflect.Value, visit func(*codeTree) bool) (field *codeTree, code kerror.Code) {
 	switch v.Kind() {
 	case reflect.Int16:
-		return t.path, kerror.Code(v.Int())
+		if code := kerror.Code(v.Int()); code != kerror.None && code != t.unset {
+			return t, code
+		}
 	case reflect.Pointer:
 		return t.firstSet(v.Elem(), visit)
 	case reflect.Slice:
-		for i := 0; i < v.Len() && code == kerror.None; i++ {
-			path, code = t.firstSet(v.Index(i), visit)
+		for i := 0; i < v.Len() && field == nil; i++ {
+			field, code = t.firstSet(v.Index(i), visit)
 		}
 	case reflect.Struct:
-		for i := 0; i < len(t.fields) && code == kerror.None; i++ {
+		for i := 0; i < len(t.fields) && field == nil; i++ {
 			if f := &t.fields[i]; visit(f) {
-				path, code = f.firstSet(v.FieldByIndex(f.index), visit)
+				field, code = f.firstSet(v.FieldByIndex(f.index), visit)
 			}
 		}
 	}
-	return path, code
+	return field, code
 }

@@ -5,7 +5,6 @@ import (
 	"reflect"
 	"sync/atomic"
 
-	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -44,17 +43,20 @@ func (c *omittedCodeCheck) warnIfOmitted(filled, final, req kwire.Message, versi
 	}
 
 	mayBeOmitted := func(t *codeTree) bool { return version < c.listFrom || !t.complete.contains(version) }
-	path, code := c.codes.firstSet(body(filled), mayBeOmitted)
-	if code == kerror.None || !c.readsAsSuccess(final, version) || c.warned.Swap(true) {
+	field, code := c.codes.firstSet(body(filled), mayBeOmitted)
+	if field == nil || !c.readsAsSuccess(final, version) || c.warned.Swap(true) {
 		return
 	}
 
-	advice := "return the code as an error, or also set an error code that this version has"
-	if c.readsAsSuccess(errorResponse(filled, req, version, code), version) {
+	cause, advice := "omits that field", "return the code as an error, or also set an error code that this version has"
+	switch {
+	case field.versions.contains(version):
+		cause, advice = "takes that legacy field from the current ones", "set the code in the current fields"
+	case c.readsAsSuccess(errorResponse(filled, req, version, code), version):
 		advice = "set an error code that this version has, if any, or return a non-Kafka error to close the connection"
 	}
-	log.Printf("kapi: a handler set %s to %v, but %s v%d omits that field, so the client gets success: %s",
-		path, code, filled.Info().Name, version, advice)
+	log.Printf("kapi: a handler set %s to %v, but %s v%d %s, so the client gets success: %s",
+		field.path, code, filled.Info().Name, version, cause, advice)
 }
 
 // readsAsSuccess reports whether a client of the given version gets resp without any error.
@@ -65,6 +67,6 @@ func (c *omittedCodeCheck) readsAsSuccess(resp kwire.Message, version int16) boo
 	}
 
 	isSent := func(t *codeTree) bool { return t.versions.contains(version) }
-	_, code := c.codes.firstSet(body(converted), isSent)
-	return code == kerror.None
+	failed, _ := c.codes.firstSet(body(converted), isSent)
+	return failed == nil
 }

@@ -95,7 +95,7 @@ func TestServerWarnsExactlyIfFailureArrivesAsSuccess(t *testing.T) {
 			must(kafka.DecodeResponse(answer[4:], resp, version))
 			var want string
 			if kapi.Err(resp) == nil && path != "Topics.TopicConfigErrorCode" {
-				want = fmt.Sprintf("set %s to POLICY_VIOLATION, but %sResponse v%d omits", path, key, version)
+				want = fmt.Sprintf("set %s to POLICY_VIOLATION, but %sResponse v%d ", path, key, version)
 				warnings++
 			}
 			if logged := out.String(); !strings.Contains(logged, want) || (logged == "") != (want == "") {
@@ -157,6 +157,21 @@ func TestWarningAboutOmittedCode(t *testing.T) {
 			codes:    []string{"Groups.ErrorCode"},
 			versions: []int16{1},
 			want:     warning("Groups.ErrorCode", "OffsetFetchResponse v1", closeIt),
+		},
+		{
+			name:     "the conversion replaces a legacy field",
+			req:      &kafka.OffsetFetchRequest{GroupId: "g"},
+			resp:     new(kafka.OffsetFetchResponse),
+			codes:    []string{"Topics.Partitions.ErrorCode"},
+			versions: []int16{7},
+			want: "kapi: a handler set Topics.Partitions.ErrorCode to POLICY_VIOLATION, but OffsetFetchResponse v7 " +
+				"takes that legacy field from the current ones, so the client gets success: set the code in the current fields\n",
+		},
+		{
+			name:     "a default is not a failure",
+			req:      &private.RenewRequest{Keys: twoKeys},
+			resp:     new(private.RenewResponse),
+			versions: []int16{0},
 		},
 		{
 			name:     "private code in a later result",
@@ -258,4 +273,38 @@ func TestCheckOfOmittedCodesDoesNotAllocateOnSuccess(t *testing.T) {
 			t.Errorf("%v v%d: the check allocates %v times, want 0", key, version, n)
 		}
 	})
+}
+
+// Each response embeds a nil pointer, so reading any of its fields panics.
+func TestVersionWithAllCodesIsNotSearched(t *testing.T) {
+	for version, resp := range map[int16]kwire.Message{
+		3:  new(struct{ *kafka.ProduceResponse }),
+		7:  new(struct{ *kafka.FetchResponse }),
+		13: new(struct{ *kafka.MetadataResponse }),
+	} {
+		t.Run(resp.Info().Name, func(t *testing.T) {
+			check := kapi.CheckOmittedCodes(nil, resp, version)
+			defer func() {
+				if r := recover(); r != nil {
+					t.Errorf("the check reads the response in version %d: %v", version, r)
+				}
+			}()
+
+			check()
+		})
+	}
+}
+
+func TestHandleAcceptsResponseWithShadowedResults(t *testing.T) {
+	type shadowing struct {
+		kafka.MetadataResponse
+		Topics string
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			t.Errorf("registering the handler panics: %v", r)
+		}
+	}()
+
+	settingCodes(t, new(kafka.MetadataRequest), new(shadowing))
 }
