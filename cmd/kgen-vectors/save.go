@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-
-	"github.com/kgen-go/kgen/internal/gotool/osfile"
 )
 
 // A table is a file to write.
@@ -29,10 +27,15 @@ func save(dir string, tables ...table) error {
 
 	for _, t := range tables {
 		path := filepath.Join(dir, t.name)
-		if info, err := os.Lstat(path); err == nil && !info.Mode().IsRegular() {
-			return fmt.Errorf("%s is not a regular file: not overwritten", path)
+		perm := os.FileMode(0o644)
+		if info, err := os.Lstat(path); err == nil {
+			if !info.Mode().IsRegular() {
+				return fmt.Errorf("%s is not a regular file: not overwritten", path)
+			}
+			perm &= info.Mode().Perm()
 		}
-		if err := os.WriteFile(filepath.Join(staging, t.name), t.rows, osfile.LimitPerm(path, 0o644)); err != nil {
+
+		if err := os.WriteFile(filepath.Join(staging, t.name), t.rows, perm); err != nil {
 			return writeError(path, err)
 		}
 	}

@@ -52,3 +52,14 @@ func TestErrorAboutSavedFileEscapesDirectory(t *testing.T) {
 
 	wantError(t, dir.checkUnchanged(), `a\nb has changed`)
 }
+
+func TestPullWithoutFsync(t *testing.T) {
+	repository, dir := publish(t, files{"A.json": baseText}), t.TempDir()
+
+	err := diskfault.Faults{Sync: syscall.EINVAL}.Run(t, func() error { return pull(dir, at(repository, "v1")) })
+
+	check(t, err)
+	if got := read(t, dir)["A.json"]; got != baseText {
+		t.Errorf("A.json has %q, want %q", got, baseText)
+	}
+}

@@ -24,6 +24,7 @@ func TestWriteOnLimitedFileSystem(t *testing.T) {
 	}{
 		{"chmod is refused", diskfault.Faults{Chmod: syscall.EPERM}, nil},
 		{"fsync is invalid", diskfault.Faults{Sync: syscall.EINVAL}, nil},
+		{"fsync fails as on some volumes of macOS", diskfault.Faults{Sync: syscall.ENOTTY}, nil},
 		{"both are unsupported", diskfault.Faults{Chmod: syscall.EOPNOTSUPP, Sync: syscall.ENOSYS}, nil},
 		{"the disk fails in chmod", diskfault.Faults{Chmod: syscall.EIO}, syscall.EIO},
 		{"the disk fails in fsync", diskfault.Faults{Sync: syscall.EIO}, syscall.EIO},

@@ -3,6 +3,7 @@
 package gomod
 
 import (
+	"errors"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -27,6 +28,28 @@ func TestWriteFileAndUndoAddNoPermissions(t *testing.T) {
 				t.Fatal(err)
 			}
 			checkFile(t, path, "old", mode)
+		})
+	}
+}
+
+// Upgrading a vendored module removes its files before it writes the new ones.
+func TestRemovedFileReturnsWithoutNewPermissions(t *testing.T) {
+	for name, bringBack := range map[string]func(*Journal) error{
+		"Undo":      (*Journal).Undo,
+		"WriteFile": func(j *Journal) error { return j.WriteFile("a.go", []byte("text")) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			var journal Journal
+			if err := errors.Join(os.WriteFile("a.go", []byte("text"), 0o600), journal.Save("a.go"), os.Remove("a.go")); err != nil {
+				t.Fatal(err)
+			}
+
+			if err := bringBack(&journal); err != nil {
+				t.Fatal(err)
+			}
+
+			checkFile(t, "a.go", "text", 0o600)
 		})
 	}
 }

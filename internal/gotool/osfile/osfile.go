@@ -17,7 +17,9 @@ func IsUnsupported(err error) bool {
 	if runtime.GOOS == "windows" && errors.Is(err, invalidFunction) {
 		return true
 	}
-	return errors.Is(err, errors.ErrUnsupported) || errors.Is(err, syscall.EINVAL)
+
+	// On macOS, Sync uses fcntl, which fails with ENOTTY on some volumes.
+	return errors.Is(err, errors.ErrUnsupported) || errors.Is(err, syscall.EINVAL) || errors.Is(err, syscall.ENOTTY)
 }
 
 // RestorePerm gives a file that was created with perm the permissions that the umask has removed.
@@ -36,13 +38,4 @@ func RestorePerm(path string, perm fs.FileMode) error {
 		return err
 	}
 	return nil
-}
-
-// LimitPerm returns perm without the permissions that the file at path lacks, if there is one.
-// A file that is created with the result can replace that file, and gives nobody new access.
-func LimitPerm(path string, perm fs.FileMode) fs.FileMode {
-	if info, err := os.Stat(path); err == nil {
-		return perm & info.Mode().Perm()
-	}
-	return perm
 }
