@@ -18,16 +18,10 @@ import (
 )
 
 // Correct returns err, which comes from reading text from its start, with the right character.
-// It returns any error that does not misname one unchanged.
+// If err does not misname a character, Correct returns it unchanged.
 func Correct(err error, text []byte) error {
 	at := firstMisplaced(text)
 	if err == nil || at < 0 {
-		return err
-	}
-
-	// The error may be about an earlier character, or come from a version of Go that names the right one.
-	wrong := "invalid character " + strconv.QuoteRune(rune(text[at]))
-	if !strings.Contains(err.Error(), wrong) {
 		return err
 	}
 
@@ -36,7 +30,18 @@ func Correct(err error, text []byte) error {
 	if r == utf8.RuneError && size == 1 {
 		right = fmt.Sprintf("invalid UTF-8 byte 0x%02x", text[at])
 	}
-	return errors.New(strings.Replace(err.Error(), wrong, right, 1))
+
+	spellings := []string{
+		strconv.QuoteRune(rune(text[at])), // up to Go 1.26
+		fmt.Sprintf(`'\x%02x'`, text[at]), // Go 1.27, if its buffer ends inside the character
+		strconv.QuoteRune(r),              // Go 1.27, even if that is invisible
+	}
+	for _, spelling := range spellings {
+		if wrong := "invalid character " + spelling; strings.Contains(err.Error(), wrong) {
+			return errors.New(strings.Replace(err.Error(), wrong, right, 1))
+		}
+	}
+	return err // it is about an earlier character, or none
 }
 
 // firstMisplaced returns the offset of the first byte that is not ASCII, and is outside a string or

@@ -6,6 +6,7 @@ import (
 	"io"
 	"strings"
 	"testing"
+	"testing/iotest"
 )
 
 func TestCorrectNamesTheCharacter(t *testing.T) {
@@ -16,6 +17,7 @@ func TestCorrectNamesTheCharacter(t *testing.T) {
 		"replacement":         {"[\ufffd]", "'\ufffd'"},
 		"no-break_space":      {"[1,\u00a02]", `'\u00a0'`},
 		"zero-width_space":    {"[1\u200b]", `'\u200b'`},
+		"invisible_letter":    {"[\u3164]", `'\u3164'`},
 		"byte_order_mark":     {"{}\n\ufeff{}", `'\ufeff'`},
 		"in_number":           {`[1e−5]`, `'−'`},
 		"in_literal":          {`[trüe]`, `'ü'`},
@@ -34,6 +36,18 @@ func TestCorrectNamesTheCharacter(t *testing.T) {
 				t.Errorf("got %q, want it to start with %q", got, want)
 			}
 		})
+	}
+}
+
+// A Decoder can see only the start of a character, at the end of its buffer.
+func TestCorrectNamesCharacterThatIsReadInPieces(t *testing.T) {
+	const text = `[“a”]`
+	err := json.NewDecoder(iotest.OneByteReader(strings.NewReader(text))).Decode(new(any))
+
+	got := Correct(err, []byte(text))
+
+	if want := "invalid character '“' "; !strings.HasPrefix(got.Error(), want) {
+		t.Errorf("got %q, want it to start with %q", got, want)
 	}
 }
 
