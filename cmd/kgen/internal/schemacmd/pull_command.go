@@ -17,10 +17,13 @@ import (
 // kgenCommand returns the command that starts kgen in the current directory.
 func kgenCommand() string {
 	module := ospath.FindEntry(".", "go.mod")
+	if hasKgenTool(module) {
+		return "go tool kgen"
+	}
 
 	// A standalone module pins its own kgen, which may differ from the tool of its workspace.
 	launcher := filepath.Join(module, standalone.LauncherDir)
-	if module != "" && !hasKgenTool(module) && ospath.Exists(filepath.Join(launcher, standalone.LauncherFile)) {
+	if module != "" && ospath.Exists(filepath.Join(launcher, standalone.LauncherFile)) {
 		dir := ospath.Relative(launcher)
 		if filepath.IsLocal(dir) {
 			dir = "./" + dir // or it would be an import path
@@ -28,11 +31,7 @@ func kgenCommand() string {
 		return "go run " + filepath.ToSlash(dir)
 	}
 
-	mainModules := []string{module}
-	if work := workFile(); work != "" {
-		mainModules = usedModules(work)
-	}
-	if slices.ContainsFunc(mainModules, hasKgenTool) {
+	if work := workFile(); work != "" && slices.ContainsFunc(usedModules(work), hasKgenTool) {
 		return "go tool kgen"
 	}
 	return "kgen"
@@ -48,6 +47,7 @@ func hasKgenTool(module string) bool {
 }
 
 // workFile returns the path of the go.work that the go command would use, or "".
+// It takes GOWORK only from the environment, and so misses a value from go env -w.
 func workFile() string {
 	switch setting := os.Getenv("GOWORK"); setting {
 	case "off":

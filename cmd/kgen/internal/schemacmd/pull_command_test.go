@@ -26,7 +26,7 @@ func TestHintsUseTheToolOfAWorkspace(t *testing.T) {
 		"no_tool":           {uses: "use ./plain", want: plain},
 		"comment":           {uses: "use (\n\t///../pinned\n\t// ./pinned\n)\n// use ./pinned", want: plain},
 		"replacement":       {uses: "replace (\n\texample.com/pinned => ./pinned\n)", want: plain},
-		"unused_module":     {uses: "use ./plain", dir: "pinned", want: plain},
+		"unused_module":     {uses: "use ./plain", dir: "pinned", want: tool},
 		"auto":              {uses: "use ./pinned", gowork: "auto", want: tool},
 		"off":               {uses: "use ./pinned", gowork: "off", want: plain},
 		"off_in_module":     {uses: "use ./plain", dir: "pinned", gowork: "off", want: tool},
