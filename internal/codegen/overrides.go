@@ -11,6 +11,7 @@ import (
 
 	"github.com/kgen-go/kgen/internal/codegen/gogen"
 	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // withoutSuppressed returns the rendered files, except for those that an empty override has
@@ -24,7 +25,7 @@ func withoutSuppressed(rendered []gogen.File) ([]output.File, error) {
 		}
 
 		if _, err := parser.ParseFile(token.NewFileSet(), "", f.Content, parser.PackageClauseOnly); err != nil {
-			return nil, fmt.Errorf("an override has removed the package clause of %s", f.Name)
+			return nil, fmt.Errorf("an override has removed the package clause of %s", printable.Line(f.Name))
 		}
 		files = append(files, output.File(f))
 	}
@@ -36,7 +37,7 @@ func withoutSuppressed(rendered []gogen.File) ([]output.File, error) {
 func checkHeaders(files []output.File) error {
 	for _, f := range files {
 		if !output.IsOwn(f.Name, f.Content) {
-			return fmt.Errorf(`an override has removed the "Code generated" header of %s`, f.Name)
+			return fmt.Errorf(`an override has removed the "Code generated" header of %s`, printable.Line(f.Name))
 		}
 	}
 	return nil

@@ -55,7 +55,7 @@ func CheckNoCodec(dir string, old []output.File) error {
 		names = append(names[:maxNames-1], fmt.Sprintf("%d other files with kgen's header", len(names)-maxNames+1))
 	}
 	return fmt.Errorf("directory %s holds a codec from kgen, which -templates-only would remove; "+
-		"choose another -out, or delete %s", printable.Line(dir), phrase.And(names))
+		"choose another -out, or delete %s", printable.Line(dir), printable.Line(phrase.And(names)))
 }
 
 // checkSkipped returns an error if the user's templates have skipped a file with the name of one of
