@@ -57,12 +57,17 @@ func reportsFailure(f *kreflect.Field) bool {
 	return f.IsErrorCode() && (f.Tagged.Empty() || isMainCode)
 }
 
-// firstSet returns the first code in v that is neither None nor its default, and the field that holds it.
-// If there is none, field is nil. t describes v, and only the fields for which visit is true are searched.
-func (t *codeTree) firstSet(v reflect.Value, visit func(*codeTree) bool) (field *codeTree, code kerror.Code) {
+// isDefaultCode reports whether t describes a code, and v is its default.
+func (t *codeTree) isDefaultCode(v reflect.Value) bool {
+	return v.Kind() == reflect.Int16 && kerror.Code(v.Int()) == t.unset
+}
+
+// firstSet returns the first code other than None in v, and the field that holds it. If there is
+// none, field is nil. t describes v, and only the fields for which visit is true are searched.
+func (t *codeTree) firstSet(v reflect.Value, visit func(*codeTree, reflect.Value) bool) (field *codeTree, code kerror.Code) {
 	switch v.Kind() {
 	case reflect.Int16:
-		if code := kerror.Code(v.Int()); code != kerror.None && code != t.unset {
+		if code := kerror.Code(v.Int()); code != kerror.None {
 			return t, code
 		}
 	case reflect.Pointer:
@@ -73,8 +78,9 @@ func (t *codeTree) firstSet(v reflect.Value, visit func(*codeTree) bool) (field 
 		}
 	case reflect.Struct:
 		for i := 0; i < len(t.fields) && field == nil; i++ {
-			if f := &t.fields[i]; visit(f) {
-				field, code = f.firstSet(v.FieldByIndex(f.index), visit)
+			f := &t.fields[i]
+			if value := v.FieldByIndex(f.index); visit(f, value) {
+				field, code = f.firstSet(value, visit)
 			}
 		}
 	}

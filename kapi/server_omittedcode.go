@@ -42,8 +42,11 @@ func (c *omittedCodeCheck) warnIfOmitted(filled, final, req kwire.Message, versi
 		return
 	}
 
-	mayBeOmitted := func(t *codeTree) bool { return version < c.listFrom || !t.complete.contains(version) }
-	field, code := c.codes.firstSet(body(filled), mayBeOmitted)
+	mayBeLost := func(t *codeTree, v reflect.Value) bool {
+		mayBeOmitted := version < c.listFrom || !t.complete.contains(version)
+		return mayBeOmitted && !t.isDefaultCode(v) // a default need not come from the handler
+	}
+	field, code := c.codes.firstSet(body(filled), mayBeLost)
 	if field == nil || !c.readsAsSuccess(final, version) || c.warned.Swap(true) {
 		return
 	}
@@ -66,7 +69,7 @@ func (c *omittedCodeCheck) readsAsSuccess(resp kwire.Message, version int16) boo
 		return false // the server closes the connection
 	}
 
-	isSent := func(t *codeTree) bool { return t.versions.contains(version) }
+	isSent := func(t *codeTree, _ reflect.Value) bool { return t.versions.contains(version) }
 	failed, _ := c.codes.firstSet(body(converted), isSent)
 	return failed == nil
 }

@@ -229,6 +229,16 @@ func TestWarningAboutOmittedCode(t *testing.T) {
 	}
 }
 
+func TestNoWarningIfSentCodeEqualsItsDefault(t *testing.T) {
+	logged := warningsFor(t, new(private.RenewRequest), 1, func(_ *private.RenewRequest, resp *private.RenewResponse) {
+		resp.LastErrorCode, resp.DiskErrorCode = kerror.UnknownServerError, kerror.KafkaStorageError
+	})
+
+	if logged != "" {
+		t.Errorf("the server logged %q, want no warning, because the client gets LastErrorCode", logged)
+	}
+}
+
 func TestNoWarningAboutCodeOfResponseThatIsNotSent(t *testing.T) {
 	out, s := captureLog(t), new(kapi.Server)
 	kapi.Handle(s, func(_ *header, _ *kafka.LeaveGroupRequest, resp *kafka.LeaveGroupResponse) error {
