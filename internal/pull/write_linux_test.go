@@ -2,12 +2,14 @@ package pull
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"syscall"
 	"testing"
 
 	"github.com/kgen-go/kgen/internal/testing/diskfault"
+	"github.com/kgen-go/kgen/internal/testing/gitrepo"
 )
 
 func TestApplyWhenChmodFails(t *testing.T) {
@@ -55,8 +57,14 @@ func TestErrorAboutSavedFileEscapesDirectory(t *testing.T) {
 
 func TestPullWithoutFsync(t *testing.T) {
 	repository, dir := publish(t, files{"A.json": baseText}), t.TempDir()
+	var major, minor int
+	_, err := fmt.Sscanf(gitrepo.Git(t, repository, "version"), "git version %d.%d", &major, &minor)
+	check(t, err)
+	if major == 2 && minor < 36 {
+		t.Skip("needs git 2.36, for core.fsync")
+	}
 
-	err := diskfault.Faults{Sync: syscall.EINVAL}.Run(t, func() error { return pull(dir, at(repository, "v1")) })
+	err = diskfault.Faults{Sync: syscall.EINVAL}.Run(t, func() error { return pull(dir, at(repository, "v1")) })
 
 	check(t, err)
 	if got := read(t, dir)["A.json"]; got != baseText {

@@ -35,7 +35,8 @@ func NewMirror(url string, format ObjectFormat) (Mirror, error) {
 		dir: dir,
 		env: append(Environ(), "GIT_DIR=."), // for safe.bareRepository=explicit
 		// The user's hooks are meant for other repositories, and maintenance would outlive this one.
-		// It need not survive a crash, and git fails if the file system lacks fsync.
+		// The mirror need not survive a crash, and git fails if the file system lacks fsync.
+		// Git ignores core.fsync before version 2.36.
 		options:   []string{"-c", "core.hooksPath=" + os.DevNull, "-c", "maintenance.auto=false", "-c", "core.fsync=none"},
 		waitDelay: 2 * time.Second,
 	}}
