@@ -11,12 +11,12 @@ import (
 // A codeTree describes a code that reports a failure, or a response or field that contains such codes.
 // Unlike a codeLayout, it knows their versions.
 type codeTree struct {
-	path     string    // from the response, as in "Groups.ErrorCode"
-	index    fieldPath // in the enclosing struct
-	versions Range     // those that have the field and all that enclose it
-	complete Range     // those that also have every code in it
-	fields   []codeTree
-	unset    kerror.Code // the default of a code
+	path        string    // from the response, as in "Groups.ErrorCode"
+	index       fieldPath // in the enclosing struct
+	versions    Range     // those that have the field and all that enclose it
+	complete    Range     // those that also have every code in it
+	fields      []codeTree
+	defaultCode kerror.Code // if the tree describes a code
 }
 
 var everyVersion = Range{0, math.MaxInt16}
@@ -41,7 +41,7 @@ func newCodeTree(s *kreflect.Struct, t reflect.Type, prefix string, versions Ran
 		}
 		if len(inner.fields) > 0 || reportsFailure(f) {
 			inner.path, inner.index = path, index
-			inner.unset, _ = f.Default().(kerror.Code)
+			inner.defaultCode, _ = f.Default().(kerror.Code)
 			tree.fields = append(tree.fields, inner)
 			tree.complete = tree.complete.common(inner.complete)
 		}
@@ -59,7 +59,7 @@ func reportsFailure(f *kreflect.Field) bool {
 
 // isDefaultCode reports whether t describes a code, and v is its default.
 func (t *codeTree) isDefaultCode(v reflect.Value) bool {
-	return v.Kind() == reflect.Int16 && kerror.Code(v.Int()) == t.unset
+	return v.Kind() == reflect.Int16 && kerror.Code(v.Int()) == t.defaultCode
 }
 
 // firstSet returns the first code other than None in v, and the field that holds it. If there is

@@ -42,19 +42,20 @@ func (c *omittedCodeCheck) warnIfOmitted(filled, final, req kwire.Message, versi
 		return
 	}
 
-	mayBeLost := func(t *codeTree, v reflect.Value) bool {
-		mayBeOmitted := version < c.listFrom || !t.complete.contains(version)
-		return mayBeOmitted && !t.isDefaultCode(v) // a default need not come from the handler
+	mayBeOmitted := func(t *codeTree, v reflect.Value) bool {
+		sendsAllCodes := version >= c.listFrom && t.complete.contains(version)
+		return !sendsAllCodes && !t.isDefaultCode(v) // a default need not come from the handler
 	}
-	field, code := c.codes.firstSet(body(filled), mayBeLost)
+	field, code := c.codes.firstSet(body(filled), mayBeOmitted)
 	if field == nil || !c.readsAsSuccess(final, version) || c.warned.Swap(true) {
 		return
 	}
 
-	cause, advice := "omits that field", "return the code as an error, or also set an error code that this version has"
+	cause, advice := "omits that field", "return the code as an error"
 	switch {
 	case field.versions.contains(version):
-		cause, advice = "takes that legacy field from the current ones", "set the code in the current fields"
+		cause = "takes that legacy field from the current ones"
+		advice += "; to fail only one result, set its code in the current fields and empty any list of results in it"
 	case c.readsAsSuccess(errorResponse(filled, req, version, code), version):
 		advice = "set an error code that this version has, if any, or return a non-Kafka error to close the connection"
 	}

@@ -111,7 +111,7 @@ func TestServerWarnsExactlyIfFailureArrivesAsSuccess(t *testing.T) {
 
 func TestWarningAboutOmittedCode(t *testing.T) {
 	const (
-		returnIt = "return the code as an error, or also set an error code that this version has"
+		returnIt = "return the code as an error"
 		closeIt  = "set an error code that this version has, if any, or return a non-Kafka error to close the connection"
 	)
 	warning := func(path, response, advice string) string {
@@ -165,7 +165,8 @@ func TestWarningAboutOmittedCode(t *testing.T) {
 			codes:    []string{"Topics.Partitions.ErrorCode"},
 			versions: []int16{7},
 			want: "kapi: a handler set Topics.Partitions.ErrorCode to POLICY_VIOLATION, but OffsetFetchResponse v7 " +
-				"takes that legacy field from the current ones, so the client gets success: set the code in the current fields\n",
+				"takes that legacy field from the current ones, so the client gets success: " + returnIt +
+				"; to fail only one result, set its code in the current fields and empty any list of results in it\n",
 		},
 		{
 			name:     "a default is not a failure",
