@@ -47,7 +47,7 @@ func hasKgenTool(module string) bool {
 }
 
 // workFile returns the path of the go.work that the go command would use, or "".
-// It takes GOWORK only from the environment, and so misses a value from go env -w.
+// It takes GOWORK only from the environment, because go env -w refuses to store that variable.
 func workFile() string {
 	switch setting := os.Getenv("GOWORK"); setting {
 	case "off":
