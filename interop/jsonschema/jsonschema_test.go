@@ -55,6 +55,7 @@ func TestAcceptsLooseValues(t *testing.T) {
 	message := plain(parse(t, []byte(sample)).Root).(map[string]any)
 	fields, structs := message["fields"].([]any), message["commonStructs"].([]any)
 	values := []any{
+		"True", "TRUE", "False", "FALSE", 1, map[string]any{"0+": 2},
 		nil, true, "false", 0, -1, 1.5, "0", "+0", "", " ", "none", " 1+ ", "00-01", "0-32767", " [] int8 ", "records",
 		"broker", "unknown", []any{}, map[string]any{"0+": "2"}, map[string]any{"name": "A", "type": "bool", "versions": 0},
 	}
@@ -103,6 +104,8 @@ func TestRejectsCommonErrors(t *testing.T) {
 		{"open validVersions", `"0-1"`, `"0+"`},
 		{"closed taggedVersions", `"1+"`, `"1-2"`},
 		{"flag", `"ignorable": null`, `"ignorable": "yes"`},
+		{"empty flag", `"ignorable": null`, `"ignorable": ""`},
+		{"number as a flag", `"ignorable": null`, `"ignorable": 2`},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
