@@ -175,7 +175,8 @@ func (h *history) interrupt(o Origin) {
 	h.t.Log("interrupted")
 	steps, staged := p.steps(), filepath.Join(h.t.TempDir(), "staged")
 	for _, s := range steps[:h.rand.IntN(max(1, len(steps)))] {
-		check(h.t, dir.stage(s, staged))
+		_, err := dir.stage(s, staged)
+		check(h.t, err)
 		check(h.t, dir.perform(s, staged))
 	}
 }

@@ -65,11 +65,8 @@ func (p *plan) apply(ctx context.Context) error {
 		return err
 	}
 	defer os.RemoveAll(staging)
-	staged := func(i int) string { return filepath.Join(staging, strconv.Itoa(i)) }
-	for i, s := range steps {
-		if err := p.dir.stage(s, staged(i)); err != nil {
-			return err
-		}
+	if p.result.Widened, err = p.dir.stageAll(steps, staging); err != nil {
+		return err
 	}
 
 	if err := p.dir.checkUnchanged(); err != nil {
@@ -80,7 +77,7 @@ func (p *plan) apply(ctx context.Context) error {
 	}
 
 	for i, s := range steps {
-		if err := p.dir.perform(s, staged(i)); err != nil {
+		if err := p.dir.perform(s, stagedPath(staging, i)); err != nil {
 			return fmt.Errorf("%w; to complete the update, repeat the command", err)
 		}
 	}
@@ -96,21 +93,46 @@ func (d *directory) removeStaging() {
 	}
 }
 
+// stagedPath returns the path of the new content for the step with index i.
+func stagedPath(staging string, i int) string { return filepath.Join(staging, strconv.Itoa(i)) }
+
+// stageAll stages the steps, and returns the sorted names of the files that will get wider permissions.
+func (d *directory) stageAll(steps []step, staging string) (widened []string, err error) {
+	for i, s := range steps {
+		isWider, err := d.stage(s, stagedPath(staging, i))
+		if err != nil {
+			return nil, err
+		}
+		if isWider {
+			widened = append(widened, s.name)
+		}
+	}
+
+	slices.Sort(widened)
+	return slices.Compact(widened), nil // the record can have two steps
+}
+
 // stage writes the text of s to staged, with the style and permissions of the file that it will replace.
-func (d *directory) stage(s step, staged string) error {
+// It reports whether the file system has forced wider permissions.
+func (d *directory) stage(s step, staged string) (isWider bool, err error) {
 	if s.remove {
-		return nil
+		return false, nil
 	}
 	old, exists := d.texts[s.name]
 	if !exists {
-		return os.WriteFile(staged, []byte(s.text), 0o666)
+		return false, os.WriteFile(staged, []byte(s.text), 0o666)
 	}
 
 	mode := d.modes[s.name].Perm()
 	if err := os.WriteFile(staged, []byte(styledLike(old, s.text)), mode); err != nil {
-		return err
+		return false, err
 	}
-	return osfile.RestorePerm(staged, mode)
+
+	err = osfile.RestorePerm(staged, mode)
+	if osfile.IsRefusal(err) {
+		return true, nil
+	}
+	return false, err
 }
 
 func (d *directory) perform(s step, staged string) error {

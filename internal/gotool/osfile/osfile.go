@@ -22,11 +22,15 @@ func IsUnsupported(err error) bool {
 	return errors.Is(err, errors.ErrUnsupported) || errors.Is(err, syscall.EINVAL) || errors.Is(err, syscall.ENOTTY)
 }
 
+// IsRefusal reports whether err, from Chmod or [RestorePerm], means that the file system does not
+// allow the change, as opposed to an I/O error.
+func IsRefusal(err error) bool { return errors.Is(err, fs.ErrPermission) || IsUnsupported(err) }
+
 // RestorePerm gives a file that was created with perm the permissions that the umask has removed.
 // A refusal is no error, unless the file system has given the file permissions beyond perm.
 func RestorePerm(path string, perm fs.FileMode) error {
 	err := os.Chmod(path, perm)
-	if isRefusal := errors.Is(err, fs.ErrPermission) || IsUnsupported(err); !isRefusal {
+	if !IsRefusal(err) {
 		return err
 	}
 

@@ -1,6 +1,7 @@
 package schemacmd
 
 import (
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -16,6 +17,28 @@ func TestFewDifferentCopiesAreNamed(t *testing.T) {
 			var got strings.Builder
 
 			sayDifferent(&got, strings.Fields(tt.copies))
+
+			if got.String() != tt.want {
+				t.Errorf("got %q, want %q", &got, tt.want)
+			}
+		})
+	}
+}
+
+func TestOneWarningNamesAWidenedFile(t *testing.T) {
+	warning := func(others string) string {
+		return "kgen: warning: the permissions of " + filepath.Join("up", "A.json") + others +
+			" are now wider, because the file system refuses chmod\n"
+	}
+	for name, tt := range map[string]struct{ widened, want string }{
+		"none":    {"", ""},
+		"one":     {"A.json", warning("")},
+		"several": {"A.json B.json SOURCE", warning(" and 2 other files")},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var got strings.Builder
+
+			(&pullOptions{dir: "up"}).sayWidened(&got, strings.Fields(tt.widened))
 
 			if got.String() != tt.want {
 				t.Errorf("got %q, want %q", &got, tt.want)
