@@ -63,3 +63,43 @@ func TestJSONErrorsNameTheCharacter(t *testing.T) {
 		})
 	}
 }
+
+func TestJSONErrorsNameTheLine(t *testing.T) {
+	t.Parallel()
+	const schema = `{"type": "data", "name": "Note", "validVersions": "0", "flexibleVersions": "none",
+		"fields": [{"name": "Lines", "type": "[]string", "versions": "0+"}]}`
+	const envelope = `{"message": "Note", "version": 0, "parts": "body", "body": `
+
+	// Each text has its mistake on line 2.
+	mistakes := map[string]string{
+		"unclosed_string":   "{\"lines\": [\n\"a,\n\"b\"]}",
+		"unclosed_key":      "{\n\"lines: [\n]}",
+		"windows_line_ends": "{\"lines\": [\r\n\"a,\r\n\"b\"]}",
+		"last_backslash":    "{\"lines\": [\n\"a\\\n\"]}",
+		"short_literal":     "{\"lines\":\nnul\n}",
+		"first_character":   "{\"lines\": [\n'a']}",
+		"truncated":         "{\"lines\": [\n\"a\"\n\n",
+		"truncated_string":  "{\"lines\": [\n\"a",
+	}
+	commands := map[string]struct{ args, prefix, want string }{
+		"envelope":        {"encode -schemas Note.json", envelope, "line 2: "},
+		"second_envelope": {"encode -schemas Note.json", envelope + "{\"lines\": []}}\n" + envelope, "line 3: "},
+		"body":            {"encode -schemas Note.json -message Note", "", "line 2: "},
+		"value":           {"layout -schemas Note.json Note -value", "", "line 2: "},
+	}
+	for name, command := range commands {
+		for mistake, text := range mistakes {
+			t.Run(name+"/"+mistake, func(t *testing.T) {
+				dir := t.TempDir()
+				writeFile(t, filepath.Join(dir, "Note.json"), schema)
+				writeFile(t, filepath.Join(dir, "in"), command.prefix+text)
+
+				got := outputIn(t, dir, append(strings.Fields(command.args), "in")...)
+
+				if !strings.Contains(got, command.want) {
+					t.Errorf("got %q, want it to contain %q", got, command.want)
+				}
+			})
+		}
+	}
+}
