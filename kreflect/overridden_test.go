@@ -1,0 +1,61 @@
+package kreflect_test
+
+import (
+	"testing"
+
+	"github.com/kgen-go/kgen/internal/testing/overridden"
+	"github.com/kgen-go/kgen/kreflect"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+func TestCloneCopiesNullableStructsWithUnexportedFields(t *testing.T) {
+	type byPointer struct{ *overridden.Lease }
+	type byValue struct{ overridden.Lease }
+
+	for name, clone := range map[string]func(*overridden.Lease) *overridden.Lease{
+		"message":          kreflect.Clone[*overridden.Lease],
+		"embedded_pointer": func(m *overridden.Lease) *overridden.Lease { return kreflect.Clone(byPointer{m}).Lease },
+		"embedded_value":   func(m *overridden.Lease) *overridden.Lease { return &kreflect.Clone(&byValue{*m}).Lease },
+	} {
+		t.Run(name, func(t *testing.T) {
+			m := overridden.NewLease()
+			m.Holder.Name, *m.Holder.Note() = "a", "kept"
+			kwire.Add(&m.Waiters).Party = &overridden.LeaseParty{Name: "b"}
+
+			c := clone(m)
+			m.Holder.Name, m.Waiters[0].Party.Name = "changed", "changed"
+
+			got := [...]string{c.Holder.Name, *c.Holder.Note(), c.Waiters[0].Party.Name}
+			if want := [...]string{"a", "kept", "b"}; got != want {
+				t.Errorf("after a change to the original, the clone has %q, want %q", got, want)
+			}
+		})
+	}
+}
+
+// A struct of the user's is not generated, even if it resembles a generated one.
+func TestCloneSharesStructThatSchemaLacks(t *testing.T) {
+	type wrapper struct {
+		overridden.Lease
+		Group *overridden.OffsetFetchRequestGroup
+	}
+	m := &wrapper{Group: overridden.NewOffsetFetchRequestGroup()}
+
+	if c := kreflect.Clone(m); c.Group != m.Group {
+		t.Error("Clone has copied a struct with unexported fields that is not part of the message")
+	}
+}
+
+func TestTrimDoesNotShareDefaultWithUnexportedFields(t *testing.T) {
+	trimmed := func() *overridden.Lease {
+		m := &overridden.Lease{Holder: &overridden.LeaseParty{Name: "a"}}
+		kreflect.Trim(m, 0)
+		return m
+	}
+
+	trimmed().Holder.Name = "changed"
+
+	if got := trimmed().Holder.Name; got != "" {
+		t.Errorf("Trim resets the name to %q, want it empty", got)
+	}
+}
