@@ -76,6 +76,7 @@ func TestJSONErrorsNameTheLine(t *testing.T) {
 		"unclosed_key":      "{\n\"lines: [\n]}",
 		"windows_line_ends": "{\"lines\": [\r\n\"a,\r\n\"b\"]}",
 		"last_backslash":    "{\"lines\": [\n\"a\\\n\"]}",
+		"short_escape":      "{\"lines\": [\n\"C:\\u\"\n,\n\"b\"]}",
 		"short_literal":     "{\"lines\":\nnul\n}",
 		"first_character":   "{\"lines\": [\n'a']}",
 		"truncated":         "{\"lines\": [\n\"a\"\n\n",
