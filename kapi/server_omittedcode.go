@@ -1,8 +1,10 @@
 package kapi
 
 import (
+	"fmt"
 	"log"
 	"reflect"
+	"strings"
 	"sync/atomic"
 
 	"github.com/kgen-go/kgen/kreflect"
@@ -51,13 +53,16 @@ func (c *omittedCodeCheck) warnIfOmitted(filled, final, req kwire.Message, versi
 		return
 	}
 
+	const failOne = "; to fail only one result, set its code in %s and empty any list of results in it"
 	cause, advice := "omits that field", "return the code as an error"
 	switch {
 	case field.versions.contains(version):
 		cause = "takes that legacy field from the current ones"
-		advice += "; to fail only one result, set its code in the current fields and empty any list of results in it"
+		advice += fmt.Sprintf(failOne, "the current fields")
 	case c.readsAsSuccess(errorResponse(filled, req, version, code), version):
 		advice = "set an error code that this version has, if any, or return a non-Kafka error to close the connection"
+	case strings.Contains(field.path, "."): // the code belongs to a result
+		advice += fmt.Sprintf(failOne, "a field that this version has")
 	}
 	log.Printf("kapi: a handler set %s to %v, but %s v%d %s, so the client gets success: %s",
 		field.path, code, filled.Info().Name, version, cause, advice)

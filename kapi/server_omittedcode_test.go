@@ -169,6 +169,15 @@ func TestWarningAboutOmittedCode(t *testing.T) {
 				"; to fail only one result, set its code in the current fields and empty any list of results in it\n",
 		},
 		{
+			name:     "the version has other results",
+			req:      &kafka.OffsetFetchRequest{Groups: []kafka.OffsetFetchRequestGroup{{GroupId: "g"}}},
+			resp:     new(kafka.OffsetFetchResponse),
+			codes:    []string{"Topics.Partitions.ErrorCode"},
+			versions: []int16{8},
+			want: warning("Topics.Partitions.ErrorCode", "OffsetFetchResponse v8", returnIt+
+				"; to fail only one result, set its code in a field that this version has and empty any list of results in it"),
+		},
+		{
 			name:     "a default is not a failure",
 			req:      &private.RenewRequest{Keys: twoKeys},
 			resp:     new(private.RenewResponse),
