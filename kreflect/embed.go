@@ -35,10 +35,14 @@ func findEmbedded(m messageWithFacts) (inner messageWithFacts, index []int) {
 	return m, nil
 }
 
-// isPlainStruct reports whether t is a struct that embeds nothing, like a generated one.
+// isPlainStruct reports whether t is a struct that embeds no message, like a generated one.
+// A template override can make that embed other types.
 func isPlainStruct(t reflect.Type) bool {
-	isEmbedded := func(f reflect.StructField) bool { return f.Anonymous }
-	return t.Kind() == reflect.Struct && !slices.ContainsFunc(reflect.VisibleFields(t), isEmbedded)
+	message := reflect.TypeFor[messageWithFacts]()
+	isEmbeddedMessage := func(f reflect.StructField) bool {
+		return f.Anonymous && (f.Type.Implements(message) || reflect.PointerTo(f.Type).Implements(message))
+	}
+	return t.Kind() == reflect.Struct && !slices.ContainsFunc(reflect.VisibleFields(t), isEmbeddedMessage)
 }
 
 // structOf returns the struct in msg that m.Body describes. The result is

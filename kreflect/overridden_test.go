@@ -33,16 +33,12 @@ func TestCloneCopiesNullableStructsWithUnexportedFields(t *testing.T) {
 	}
 }
 
-// A struct of the user's is not generated, even if it resembles a generated one.
-func TestCloneSharesStructThatSchemaLacks(t *testing.T) {
-	type wrapper struct {
-		overridden.Lease
-		Group *overridden.OffsetFetchRequestGroup
-	}
-	m := &wrapper{Group: overridden.NewOffsetFetchRequestGroup()}
+func TestCloneSharesAddedPointerToStructWithUnexportedFields(t *testing.T) {
+	m := overridden.NewLease()
+	m.Holder.Next = new(overridden.LeaseParty)
 
-	if c := kreflect.Clone(m); c.Group != m.Group {
-		t.Error("Clone has copied a struct with unexported fields that is not part of the message")
+	if c := kreflect.Clone(m); c.Holder.Next != m.Holder.Next {
+		t.Error("Clone has followed a pointer that is not in the schema, and that could form a cycle")
 	}
 }
 

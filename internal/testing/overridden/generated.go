@@ -377,11 +377,13 @@ func DecodeResponseWith(frame []byte, body kwire.Message, version int16, flags k
 //	KeyType          1+        int8
 //	CoordinatorKeys  4+        []string
 type FindCoordinatorRequest struct {
-	note            string
+	note string
+	embedded
 	Key             string
 	KeyType         int8
 	CoordinatorKeys []string
 	UnknownTags     kwire.Tags
+	Next            *FindCoordinatorRequest
 }
 
 // Note returns the address of the unexported field.
@@ -525,7 +527,8 @@ func (m *FindCoordinatorRequest) decode(d *codec.Decoder, b []byte, i int, versi
 //	Port            0-3       int32
 //	Coordinators    4+        []FindCoordinatorResponseCoordinator
 type FindCoordinatorResponse struct {
-	note           string
+	note string
+	embedded
 	ThrottleTimeMs int32
 	ErrorCode      kerror.Code
 	ErrorMessage   kwire.NullString
@@ -534,6 +537,7 @@ type FindCoordinatorResponse struct {
 	Port           int32
 	Coordinators   []FindCoordinatorResponseCoordinator
 	UnknownTags    kwire.Tags
+	Next           *FindCoordinatorResponse
 }
 
 // Note returns the address of the unexported field.
@@ -553,7 +557,8 @@ func (m *FindCoordinatorResponse) Note() *string { return &m.note }
 //	ErrorCode     4+        int16
 //	ErrorMessage  4+        string, nullable
 type FindCoordinatorResponseCoordinator struct {
-	note         string
+	note string
+	embedded
 	Key          string
 	NodeId       int32
 	Host         string
@@ -561,6 +566,7 @@ type FindCoordinatorResponseCoordinator struct {
 	ErrorCode    kerror.Code
 	ErrorMessage kwire.NullString
 	UnknownTags  kwire.Tags
+	Next         *FindCoordinatorResponseCoordinator
 }
 
 // Note returns the address of the unexported field.
@@ -791,9 +797,11 @@ func (m *FindCoordinatorResponse) decode(d *codec.Decoder, b []byte, i int, vers
 //	Holder   1+        LeaseParty, nullable
 //	Waiters  0+        []LeaseWaiter
 type Lease struct {
-	note    string
+	note string
+	embedded
 	Holder  *LeaseParty
 	Waiters []LeaseWaiter
+	Next    *Lease
 }
 
 // Note returns the address of the unexported field.
@@ -804,8 +812,10 @@ func (m *Lease) Note() *string { return &m.note }
 //	field  versions  wire type
 //	Party  0+        LeaseParty, nullable
 type LeaseWaiter struct {
-	note  string
+	note string
+	embedded
 	Party *LeaseParty
+	Next  *LeaseWaiter
 }
 
 // Note returns the address of the unexported field.
@@ -817,7 +827,9 @@ func (m *LeaseWaiter) Note() *string { return &m.note }
 //	Name   0+        string
 type LeaseParty struct {
 	note string
+	embedded
 	Name string
+	Next *LeaseParty
 }
 
 // Note returns the address of the unexported field.
@@ -1030,11 +1042,13 @@ func (m *LeaseParty) decode(d *codec.Decoder, b []byte, i int, version int16) in
 //	MemberId  0-2       string
 //	Members   3+        []LeaveGroupRequestMemberIdentity
 type LeaveGroupRequest struct {
-	note        string
+	note string
+	embedded
 	GroupId     string
 	MemberId    string
 	Members     []LeaveGroupRequestMemberIdentity
 	UnknownTags kwire.Tags
+	Next        *LeaveGroupRequest
 }
 
 // Note returns the address of the unexported field.
@@ -1047,11 +1061,13 @@ func (m *LeaveGroupRequest) Note() *string { return &m.note }
 //	GroupInstanceId  3+        string, nullable
 //	Reason           5+        string, nullable
 type LeaveGroupRequestMemberIdentity struct {
-	note            string
+	note string
+	embedded
 	MemberId        string
 	GroupInstanceId kwire.NullString
 	Reason          kwire.NullString
 	UnknownTags     kwire.Tags
+	Next            *LeaveGroupRequestMemberIdentity
 }
 
 // Note returns the address of the unexported field.
@@ -1255,11 +1271,13 @@ func (m *LeaveGroupRequest) decode(d *codec.Decoder, b []byte, i int, version in
 //	ErrorCode       0+        int16
 //	Members         3+        []LeaveGroupResponseMemberResponse
 type LeaveGroupResponse struct {
-	note           string
+	note string
+	embedded
 	ThrottleTimeMs int32
 	ErrorCode      kerror.Code
 	Members        []LeaveGroupResponseMemberResponse
 	UnknownTags    kwire.Tags
+	Next           *LeaveGroupResponse
 }
 
 // Note returns the address of the unexported field.
@@ -1276,11 +1294,13 @@ func (m *LeaveGroupResponse) Note() *string { return &m.note }
 //	GroupInstanceId  3+        string, nullable
 //	ErrorCode        3+        int16
 type LeaveGroupResponseMemberResponse struct {
-	note            string
+	note string
+	embedded
 	MemberId        string
 	GroupInstanceId kwire.NullString
 	ErrorCode       kerror.Code
 	UnknownTags     kwire.Tags
+	Next            *LeaveGroupResponseMemberResponse
 }
 
 // Note returns the address of the unexported field.
@@ -1497,12 +1517,14 @@ func (m *LeaveGroupResponse) decode(d *codec.Decoder, b []byte, i int, version i
 //	Groups         8+        []OffsetFetchRequestGroup
 //	RequireStable  7+        bool
 type OffsetFetchRequest struct {
-	note          string
+	note string
+	embedded
 	GroupId       string
 	Topics        []OffsetFetchRequestTopic
 	Groups        []OffsetFetchRequestGroup
 	RequireStable bool
 	UnknownTags   kwire.Tags
+	Next          *OffsetFetchRequest
 }
 
 // Note returns the address of the unexported field.
@@ -1514,10 +1536,12 @@ func (m *OffsetFetchRequest) Note() *string { return &m.note }
 //	Name              1-7       string
 //	PartitionIndexes  1-7       []int32
 type OffsetFetchRequestTopic struct {
-	note             string
+	note string
+	embedded
 	Name             string
 	PartitionIndexes []int32
 	UnknownTags      kwire.Tags
+	Next             *OffsetFetchRequestTopic
 }
 
 // Note returns the address of the unexported field.
@@ -1534,12 +1558,14 @@ func (m *OffsetFetchRequestTopic) Note() *string { return &m.note }
 //	MemberEpoch  9+        int32
 //	Topics       8+        []OffsetFetchRequestTopics, nullable
 type OffsetFetchRequestGroup struct {
-	note        string
+	note string
+	embedded
 	GroupId     string
 	MemberId    kwire.NullString
 	MemberEpoch int32
 	Topics      []OffsetFetchRequestTopics
 	UnknownTags kwire.Tags
+	Next        *OffsetFetchRequestGroup
 }
 
 // Note returns the address of the unexported field.
@@ -1552,11 +1578,13 @@ func (m *OffsetFetchRequestGroup) Note() *string { return &m.note }
 //	TopicId           10+       uuid
 //	PartitionIndexes  8+        []int32
 type OffsetFetchRequestTopics struct {
-	note             string
+	note string
+	embedded
 	Name             string
 	TopicId          kwire.UUID
 	PartitionIndexes []int32
 	UnknownTags      kwire.Tags
+	Next             *OffsetFetchRequestTopics
 }
 
 // Note returns the address of the unexported field.
@@ -1940,12 +1968,14 @@ func (m *OffsetFetchRequestGroup) decode(d *codec.Decoder, b []byte, i int, vers
 //	ErrorCode       2-7       int16
 //	Groups          8+        []OffsetFetchResponseGroup
 type OffsetFetchResponse struct {
-	note           string
+	note string
+	embedded
 	ThrottleTimeMs int32
 	Topics         []OffsetFetchResponseTopic
 	ErrorCode      kerror.Code
 	Groups         []OffsetFetchResponseGroup
 	UnknownTags    kwire.Tags
+	Next           *OffsetFetchResponse
 }
 
 // Note returns the address of the unexported field.
@@ -1957,10 +1987,12 @@ func (m *OffsetFetchResponse) Note() *string { return &m.note }
 //	Name        1-7       string
 //	Partitions  1-7       []OffsetFetchResponsePartition
 type OffsetFetchResponseTopic struct {
-	note        string
+	note string
+	embedded
 	Name        string
 	Partitions  []OffsetFetchResponsePartition
 	UnknownTags kwire.Tags
+	Next        *OffsetFetchResponseTopic
 }
 
 // Note returns the address of the unexported field.
@@ -1980,13 +2012,15 @@ func (m *OffsetFetchResponseTopic) Note() *string { return &m.note }
 //	Metadata              1-7       string, nullable
 //	ErrorCode             1-7       int16
 type OffsetFetchResponsePartition struct {
-	note                 string
+	note string
+	embedded
 	PartitionIndex       int32
 	CommittedOffset      int64
 	CommittedLeaderEpoch int32
 	Metadata             kwire.NullString
 	ErrorCode            kerror.Code
 	UnknownTags          kwire.Tags
+	Next                 *OffsetFetchResponsePartition
 }
 
 // Note returns the address of the unexported field.
@@ -1999,11 +2033,13 @@ func (m *OffsetFetchResponsePartition) Note() *string { return &m.note }
 //	Topics     8+        []OffsetFetchResponseTopics
 //	ErrorCode  8+        int16
 type OffsetFetchResponseGroup struct {
-	note        string
+	note string
+	embedded
 	GroupId     string
 	Topics      []OffsetFetchResponseTopics
 	ErrorCode   kerror.Code
 	UnknownTags kwire.Tags
+	Next        *OffsetFetchResponseGroup
 }
 
 // Note returns the address of the unexported field.
@@ -2016,11 +2052,13 @@ func (m *OffsetFetchResponseGroup) Note() *string { return &m.note }
 //	TopicId     10+       uuid
 //	Partitions  8+        []OffsetFetchResponsePartitions
 type OffsetFetchResponseTopics struct {
-	note        string
+	note string
+	embedded
 	Name        string
 	TopicId     kwire.UUID
 	Partitions  []OffsetFetchResponsePartitions
 	UnknownTags kwire.Tags
+	Next        *OffsetFetchResponseTopics
 }
 
 // Note returns the address of the unexported field.
@@ -2040,13 +2078,15 @@ func (m *OffsetFetchResponseTopics) Note() *string { return &m.note }
 //	Metadata              8+        string, nullable
 //	ErrorCode             8+        int16
 type OffsetFetchResponsePartitions struct {
-	note                 string
+	note string
+	embedded
 	PartitionIndex       int32
 	CommittedOffset      int64
 	CommittedLeaderEpoch int32
 	Metadata             kwire.NullString
 	ErrorCode            kerror.Code
 	UnknownTags          kwire.Tags
+	Next                 *OffsetFetchResponsePartitions
 }
 
 // Note returns the address of the unexported field.
@@ -2573,12 +2613,14 @@ func (m *OffsetFetchResponseTopics) decode(d *codec.Decoder, b []byte, i int, ve
 //	CorrelationId      1+        int32
 //	ClientId           1+        string, nullable
 type RequestHeader struct {
-	note              string
+	note string
+	embedded
 	RequestApiKey     int16
 	RequestApiVersion int16
 	CorrelationId     int32
 	ClientId          kwire.NullString
 	UnknownTags       kwire.Tags
+	Next              *RequestHeader
 }
 
 // Note returns the address of the unexported field.
@@ -2722,9 +2764,11 @@ func (m *RequestHeader) decode(d *codec.Decoder, b []byte, i int, version int16)
 //	field          versions  wire type
 //	CorrelationId  0+        int32
 type ResponseHeader struct {
-	note          string
+	note string
+	embedded
 	CorrelationId int32
 	UnknownTags   kwire.Tags
+	Next          *ResponseHeader
 }
 
 // Note returns the address of the unexported field.
