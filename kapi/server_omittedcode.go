@@ -62,7 +62,7 @@ func (c *omittedCodeCheck) warnIfOmitted(filled, final, req kwire.Message, versi
 	case c.readsAsSuccess(errorResponse(filled, req, version, code), version):
 		advice = "set an error code that this version has, if any, or return a non-Kafka error to close the connection"
 	case strings.Contains(field.path, "."): // the code belongs to a result
-		advice += fmt.Sprintf(failOne, "a field that this version has")
+		advice += fmt.Sprintf(failOne, "a field that this version has, if any,")
 	}
 	log.Printf("kapi: a handler set %s to %v, but %s v%d %s, so the client gets success: %s",
 		field.path, code, filled.Info().Name, version, cause, advice)

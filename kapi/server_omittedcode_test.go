@@ -175,7 +175,7 @@ func TestWarningAboutOmittedCode(t *testing.T) {
 			codes:    []string{"Topics.Partitions.ErrorCode"},
 			versions: []int16{8},
 			want: warning("Topics.Partitions.ErrorCode", "OffsetFetchResponse v8", returnIt+
-				"; to fail only one result, set its code in a field that this version has and empty any list of results in it"),
+				"; to fail only one result, set its code in a field that this version has, if any, and empty any list of results in it"),
 		},
 		{
 			name:     "a default is not a failure",

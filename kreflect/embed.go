@@ -38,7 +38,7 @@ func findEmbedded(m messageWithFacts) (inner messageWithFacts, index []int) {
 // isPlainStruct reports whether t is a struct that embeds no message, like a generated one.
 // A template override can make that embed other types.
 func isPlainStruct(t reflect.Type) bool {
-	message := reflect.TypeFor[messageWithFacts]()
+	message := reflect.TypeFor[kwire.Message]()
 	isEmbeddedMessage := func(f reflect.StructField) bool {
 		return f.Anonymous && (f.Type.Implements(message) || reflect.PointerTo(f.Type).Implements(message))
 	}
