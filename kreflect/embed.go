@@ -2,7 +2,6 @@ package kreflect
 
 import (
 	"reflect"
-	"slices"
 
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -38,11 +37,18 @@ func findEmbedded(m messageWithFacts) (inner messageWithFacts, index []int) {
 // isPlainStruct reports whether t is a struct that embeds no message, like a generated one.
 // A template override can make that embed other types.
 func isPlainStruct(t reflect.Type) bool {
-	message := reflect.TypeFor[kwire.Message]()
-	isEmbeddedMessage := func(f reflect.StructField) bool {
-		return f.Anonymous && (f.Type.Implements(message) || reflect.PointerTo(f.Type).Implements(message))
+	if t.Kind() != reflect.Struct {
+		return false
 	}
-	return t.Kind() == reflect.Struct && !slices.ContainsFunc(reflect.VisibleFields(t), isEmbeddedMessage)
+
+	message := reflect.TypeFor[kwire.Message]()
+	for i := range t.NumField() {
+		f := t.Field(i)
+		if f.Anonymous && (f.Type.Implements(message) || reflect.PointerTo(f.Type).Implements(message)) {
+			return false
+		}
+	}
+	return true
 }
 
 // structOf returns the struct in msg that m.Body describes. The result is

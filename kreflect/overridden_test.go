@@ -42,6 +42,23 @@ func TestCloneSharesAddedPointerToStructWithUnexportedFields(t *testing.T) {
 	}
 }
 
+// A delegating has its schema metadata only while it holds a message, so Of cannot probe it.
+type delegating struct{ kwire.Message }
+
+func (d *delegating) SchemaFacts() string { return d.Message.(*overridden.Lease).SchemaFacts() }
+
+func TestCloneSharesPointerBesideMessage(t *testing.T) {
+	type wrapper struct {
+		*delegating
+		Party *overridden.LeaseParty
+	}
+	m := &wrapper{Party: new(overridden.LeaseParty)}
+
+	if c := kreflect.Clone(m); c.Party != m.Party {
+		t.Error("Clone has copied a struct with unexported fields that is not part of the message")
+	}
+}
+
 func TestTrimDoesNotShareDefaultWithUnexportedFields(t *testing.T) {
 	trimmed := func() *overridden.Lease {
 		m := &overridden.Lease{Holder: &overridden.LeaseParty{Name: "a"}}
