@@ -6,10 +6,11 @@ import (
 	"testing"
 )
 
+const linesSchema = `{"type": "data", "name": "Note", "validVersions": "0", "flexibleVersions": "none",
+	"fields": [{"name": "Lines", "type": "[]string", "versions": "0+"}]}`
+
 func TestJSONErrorsNameTheCharacter(t *testing.T) {
 	t.Parallel()
-	const schema = `{"type": "data", "name": "Note", "validVersions": "0", "flexibleVersions": "none",
-		"fields": [{"name": "Lines", "type": "[]string", "versions": "0+"}]}`
 	const envelope = `{"message": "Note", "version": 0, "parts": "body", "body": {"lines": ["€"]}}`
 
 	for name, tt := range map[string]struct{ args, file, text, want string }{
@@ -52,7 +53,7 @@ func TestJSONErrorsNameTheCharacter(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
-			writeFile(t, filepath.Join(dir, "Note.json"), schema)
+			writeFile(t, filepath.Join(dir, "Note.json"), linesSchema)
 			writeFile(t, filepath.Join(dir, tt.file), tt.text)
 
 			got := outputIn(t, dir, append(strings.Fields(tt.args), tt.file)...)
@@ -66,8 +67,6 @@ func TestJSONErrorsNameTheCharacter(t *testing.T) {
 
 func TestJSONErrorsNameTheLine(t *testing.T) {
 	t.Parallel()
-	const schema = `{"type": "data", "name": "Note", "validVersions": "0", "flexibleVersions": "none",
-		"fields": [{"name": "Lines", "type": "[]string", "versions": "0+"}]}`
 	const envelope = `{"message": "Note", "version": 0, "parts": "body", "body": `
 
 	// Each text has its mistake on line 2.
@@ -92,7 +91,7 @@ func TestJSONErrorsNameTheLine(t *testing.T) {
 		for mistake, text := range mistakes {
 			t.Run(name+"/"+mistake, func(t *testing.T) {
 				dir := t.TempDir()
-				writeFile(t, filepath.Join(dir, "Note.json"), schema)
+				writeFile(t, filepath.Join(dir, "Note.json"), linesSchema)
 				writeFile(t, filepath.Join(dir, "in"), command.prefix+text)
 
 				got := outputIn(t, dir, append(strings.Fields(command.args), "in")...)
