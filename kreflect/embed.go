@@ -35,7 +35,7 @@ func findEmbedded(m messageWithFacts) (inner messageWithFacts, index []int) {
 }
 
 // isPlainStruct reports whether t is a struct that embeds no message, like a generated one.
-// A template override can make that embed other types.
+// With a template override, a generated struct can embed other types.
 func isPlainStruct(t reflect.Type) bool {
 	if t.Kind() != reflect.Struct {
 		return false
