@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kerror"
 )
 
 // validApiVersionsRequest applies the checks of a broker: a valid software name and
@@ -52,5 +53,21 @@ func (s *Server) apiVersions() *kafka.ApiVersionsResponse {
 	slices.SortFunc(resp.ApiKeys, func(a, b kafka.ApiVersionsResponseApiVersion) int {
 		return cmp.Compare(a.ApiKey, b.ApiKey)
 	})
+	return resp
+}
+
+// versionRejection returns the response to an ApiVersions request that is too new.
+//
+// If a handler decides what the server advertises, the response lists only ApiVersions, as
+// Kafka's does. franz-go would adopt a longer list, and never ask the handler.
+func (s *Server) versionRejection() *kafka.ApiVersionsResponse {
+	resp := s.apiVersions()
+	resp.ErrorCode = kerror.UnsupportedVersion
+
+	if _, hasHandler := s.handlers[kafka.KeyApiVersions]; hasHandler {
+		resp.ApiKeys = slices.DeleteFunc(resp.ApiKeys, func(api kafka.ApiVersionsResponseApiVersion) bool {
+			return kafka.Key(api.ApiKey) != kafka.KeyApiVersions
+		})
+	}
 	return resp
 }

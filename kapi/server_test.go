@@ -14,6 +14,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/go-cmp/cmp"
+
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kapi"
@@ -267,6 +269,23 @@ func TestOfferedProduceVersions(t *testing.T) {
 	produce := resp.ApiKeys[0]
 	if produce.ApiKey != int16(kafka.KeyProduce) || produce.MinVersion != 0 || produce.MaxVersion != 13 {
 		t.Errorf("got %+v, want versions 0 to 13 of Produce", produce)
+	}
+}
+
+func TestRejectionListsNoAPIThatHandlerMayHide(t *testing.T) {
+	var s kapi.Server
+	kapi.Handle(&s, func(*kafka.RequestHeader, *kafka.MetadataRequest, *kafka.MetadataResponse) error { return nil })
+	kapi.Handle(&s, func(*kafka.RequestHeader, *kafka.ApiVersionsRequest, *kafka.ApiVersionsResponse) error { return nil })
+
+	got, err := s.Answer(hextest.Bytes(t, "0012 0063", "00000007 ffff 00"))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	// The size, the correlation ID, UNSUPPORTED_VERSION, and one API: ApiVersions 0 to 5.
+	want := hextest.Bytes(t, "00000010", "00000007", "0023", "00000001 0012 0000 0005")
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("the rejection differs (-want +got):\n%s", diff)
 	}
 }
 
