@@ -2,6 +2,7 @@ package kreflect
 
 import (
 	"reflect"
+	"slices"
 
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -23,15 +24,20 @@ func findEmbedded(m messageWithFacts) (inner messageWithFacts, index []int) {
 		candidates = append(candidates, f.Index)
 	}
 
+	// Look inside a match too: a wrapper is plain if it embeds the message through a struct that is not one.
 	outer := probe.Interface().(messageWithFacts)
+	inner = m
 	for _, at := range candidates {
+		if isInside := len(at) > len(index) && slices.Equal(at[:len(index)], index); !isInside {
+			continue
+		}
 		v := structAt(probe, at)
 		embedded, isMessage := v.Addr().Interface().(messageWithFacts)
 		if isMessage && isPlainStruct(v.Type()) && embedded.SchemaFacts() == outer.SchemaFacts() {
-			return embedded, at
+			inner, index = embedded, at
 		}
 	}
-	return m, nil
+	return inner, index
 }
 
 // isPlainStruct reports whether t is a struct that embeds no message, like a generated one.

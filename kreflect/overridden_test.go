@@ -33,6 +33,14 @@ func TestCloneCopiesNullableStructsWithUnexportedFields(t *testing.T) {
 	}
 }
 
+func TestOfFindsEmbeddedMessageWithOverride(t *testing.T) {
+	type wrapper struct{ *overridden.Lease }
+
+	if _, err := kreflect.Of(new(wrapper)); err != nil {
+		t.Error(err)
+	}
+}
+
 func TestCloneSharesAddedPointerToStructWithUnexportedFields(t *testing.T) {
 	m := overridden.NewLease()
 	m.Holder.Next = new(overridden.LeaseParty)

@@ -3,7 +3,12 @@
 // structs. The tests of packages kapi and kreflect use it.
 package overridden
 
+import "github.com/kgen-go/kgen/kwire"
+
 //go:generate go run ../../../cmd/kgen -out . -file generated.go -templates templates -schemas embedded:kafka,schemas -only FindCoordinator,LeaveGroup,OffsetFetch,Lease
 
-// The override embeds this type.
-type embedded struct{}
+// The override embeds this type. It embeds a message, but is not one, because its Info is a field.
+type embedded struct {
+	kwire.Message
+	Info struct{}
+}
