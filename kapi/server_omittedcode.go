@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync/atomic"
 
+	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -54,12 +55,13 @@ func (c *omittedCodeCheck) warnIfOmitted(filled, final, req kwire.Message, versi
 	}
 
 	const failOne = "; to fail only one result, set its code in %s and empty any list of results in it"
+	clientsMissReturnedErrors := belongsTo(req, kafka.KeyFetch) || belongsTo(req, kafka.KeyMetadata)
 	cause, advice := "omits that field", "return the code as an error"
 	switch {
 	case field.versions.contains(version):
 		cause = "takes that legacy field from the current ones"
 		advice += fmt.Sprintf(failOne, "the current fields")
-	case c.readsAsSuccess(errorResponse(filled, req, version, code), version):
+	case clientsMissReturnedErrors, c.readsAsSuccess(errorResponse(filled, req, version, code), version):
 		advice = "set an error code that this version has, if any, or return a non-Kafka error to close the connection"
 	case strings.Contains(field.path, "."): // the code belongs to a result
 		advice += fmt.Sprintf(failOne, "a field that this version has, if any,")
