@@ -24,7 +24,8 @@ func findEmbedded(m messageWithFacts) (inner messageWithFacts, index []int) {
 		candidates = append(candidates, f.Index)
 	}
 
-	// Look inside a match too: a wrapper is plain if it embeds the message through a struct that is not one.
+	// Keep searching inside a match. A wrapper also passes isPlainStruct if it embeds
+	// the message through a struct that is not itself a message.
 	outer := probe.Interface().(messageWithFacts)
 	inner = m
 	for _, at := range candidates {
