@@ -151,6 +151,22 @@ func TestWarningAboutOmittedCode(t *testing.T) {
 			want:     warning("ErrorCode", "DescribeLogDirsResponse v2", closeIt),
 		},
 		{
+			name:     "clients would miss an error that Fetch returns",
+			req:      requestWithItems(kafka.KeyFetch, 6),
+			resp:     new(kafka.FetchResponse),
+			codes:    []string{"ErrorCode"},
+			versions: []int16{6},
+			want:     warning("ErrorCode", "FetchResponse v6", closeIt),
+		},
+		{
+			name:     "clients would miss an error that Metadata returns",
+			req:      requestWithItems(kafka.KeyMetadata, 12),
+			resp:     new(kafka.MetadataResponse),
+			codes:    []string{"ErrorCode"},
+			versions: []int16{12},
+			want:     warning("ErrorCode", "MetadataResponse v12", closeIt),
+		},
+		{
 			name:     "no partition can carry the code of the group",
 			req:      &kafka.OffsetFetchRequest{GroupId: "g", Topics: []kafka.OffsetFetchRequestTopic{}},
 			resp:     new(kafka.OffsetFetchResponse),

@@ -1,6 +1,6 @@
 package fakebroker_test
 
-// This file tests the advice under "Report an error" in docs/server.md.
+// This file tests the advice under "Report an error" in docs/server.md for OffsetFetch.
 
 import (
 	"context"
@@ -115,14 +115,7 @@ func startFailing(t *testing.T, fail failure, code kerror.Code) (context.Context
 		resp.Groups[0].Topics[0].Partitions[0].CommittedOffset = commit
 		return nil
 	})
-	if err := b.Start("127.0.0.1:0"); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { b.Close() })
-
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
-	t.Cleanup(cancel)
-	return ctx, b.Addr().String()
+	return serve(t, b)
 }
 
 func franzConsumer(versions *kversion.Versions) consumer {

@@ -38,6 +38,19 @@ func start(t *testing.T, topic string) *fakebroker.Broker {
 	return b
 }
 
+// serve starts b until the test ends. It returns the context for a client, and the broker's address.
+func serve(t *testing.T, b *fakebroker.Broker) (context.Context, string) {
+	t.Helper()
+	if err := b.Start("127.0.0.1:0"); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { b.Close() })
+
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	t.Cleanup(cancel)
+	return ctx, b.Addr().String()
+}
+
 // startProxy starts a proxy that adds a prefix to the names of topics. It
 // returns the address of the proxy and a function that returns all messages so
 // far as text.
