@@ -1,15 +1,19 @@
 package kreflect
 
 import (
+	"iter"
 	"reflect"
 	"slices"
 
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// findEmbedded returns the message that m's schema metadata is promoted from,
-// and its index sequence in m. If m has its own metadata, that is m itself.
-func findEmbedded(m messageWithFacts) (inner messageWithFacts, index []int) {
+// findEmbedded yields each message that m's schema metadata may be promoted from, with its
+// index sequence in m. If m has its own metadata, that is m itself.
+//
+// Each message is inside the previous one. There can be several, because a wrapper also
+// passes isPlainStruct if it embeds the message through a struct that is not itself a message.
+func findEmbedded(m messageWithFacts) iter.Seq2[messageWithFacts, []int] {
 	// Promoted methods panic on nil pointers, so call them on a complete value.
 	probe := reflect.New(reflect.TypeOf(m).Elem())
 	var candidates [][]int
@@ -24,21 +28,27 @@ func findEmbedded(m messageWithFacts) (inner messageWithFacts, index []int) {
 		candidates = append(candidates, f.Index)
 	}
 
-	// Keep searching inside a match. A wrapper also passes isPlainStruct if it embeds
-	// the message through a struct that is not itself a message.
 	outer := probe.Interface().(messageWithFacts)
-	inner = m
-	for _, at := range candidates {
-		if isInside := len(at) > len(index) && slices.Equal(at[:len(index)], index); !isInside {
-			continue
+	return func(yield func(messageWithFacts, []int) bool) {
+		var previous []int
+		for _, at := range candidates {
+			if isInside := len(at) > len(previous) && slices.Equal(at[:len(previous)], previous); !isInside {
+				continue
+			}
+			v := structAt(probe, at)
+			embedded, isMessage := v.Addr().Interface().(messageWithFacts)
+			if isMessage && isPlainStruct(v.Type()) && embedded.SchemaFacts() == outer.SchemaFacts() {
+				if !yield(embedded, at) {
+					return
+				}
+				previous = at
+			}
 		}
-		v := structAt(probe, at)
-		embedded, isMessage := v.Addr().Interface().(messageWithFacts)
-		if isMessage && isPlainStruct(v.Type()) && embedded.SchemaFacts() == outer.SchemaFacts() {
-			inner, index = embedded, at
+
+		if previous == nil {
+			yield(m, nil)
 		}
 	}
-	return inner, index
 }
 
 // isPlainStruct reports whether t is a struct that embeds no message, like a generated one.
