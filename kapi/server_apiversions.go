@@ -58,16 +58,22 @@ func (s *Server) apiVersions() *kafka.ApiVersionsResponse {
 
 // versionRejection returns the response to an ApiVersions request that is too new.
 //
-// If a handler decides what the server advertises, the response lists only ApiVersions, as
-// Kafka's does. franz-go would adopt a longer list, and never ask the handler.
+// If a handler decides what the server advertises, the response lists what Kafka's does: only
+// ApiVersions, or nothing if the server lacks version 3, like Kafka before 2.4. franz-go would
+// adopt a longer list, and never ask the handler. Before v1.19.1, it adopts any list.
 func (s *Server) versionRejection() *kafka.ApiVersionsResponse {
 	resp := s.apiVersions()
 	resp.ErrorCode = kerror.UnsupportedVersion
 
-	if _, hasHandler := s.handlers[kafka.KeyApiVersions]; hasHandler {
-		resp.ApiKeys = slices.DeleteFunc(resp.ApiKeys, func(api kafka.ApiVersionsResponseApiVersion) bool {
-			return kafka.Key(api.ApiKey) != kafka.KeyApiVersions
-		})
+	handler, hasHandler := s.handlers[kafka.KeyApiVersions]
+	if !hasHandler {
+		return resp
 	}
+
+	// After an empty list, clients retry with version 0.
+	likeOldKafka := handler.versions.Lowest == 0 && handler.versions.Highest < 3
+	resp.ApiKeys = slices.DeleteFunc(resp.ApiKeys, func(api kafka.ApiVersionsResponseApiVersion) bool {
+		return likeOldKafka || kafka.Key(api.ApiKey) != kafka.KeyApiVersions
+	})
 	return resp
 }

@@ -289,6 +289,48 @@ func TestRejectionListsNoAPIThatHandlerMayHide(t *testing.T) {
 	}
 }
 
+// apiVersions0To2 has the versions of a package that is generated with -versions ApiVersions=0-2.
+type apiVersions0To2 struct{ kafka.ApiVersionsRequest }
+
+// apiVersions1To2 lacks version 0 as well.
+type apiVersions1To2 struct{ kafka.ApiVersionsRequest }
+
+func (*apiVersions0To2) Info() kwire.Info { return apiVersionsInfo(0, 2) }
+func (*apiVersions1To2) Info() kwire.Info { return apiVersionsInfo(1, 2) }
+
+func apiVersionsInfo(lowest, highest int16) kwire.Info {
+	info := kafka.NewApiVersionsRequest().Info()
+	info.Lowest, info.Highest = lowest, highest
+	return info
+}
+
+// Kafka before 2.4 sends an empty list, and franz-go before v1.19.1 retries only after that.
+// Clients then retry with version 0, so a handler that lacks it must list its versions.
+func TestRejectionIfHandlerLacksVersion3(t *testing.T) {
+	var from0, from1 kapi.Server
+	kapi.Handle(&from0, func(*kafka.RequestHeader, *apiVersions0To2, *kafka.ApiVersionsResponse) error { return nil })
+	kapi.Handle(&from1, func(*kafka.RequestHeader, *apiVersions1To2, *kafka.ApiVersionsResponse) error { return nil })
+
+	for name, tt := range map[string]struct {
+		server *kapi.Server
+		want   string // the size, the correlation ID, UNSUPPORTED_VERSION, and the list
+	}{
+		"with_version_0":    {&from0, "0000000a 00000007 0023 00000000"},
+		"without_version_0": {&from1, "00000010 00000007 0023 00000001 0012 0001 0002"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			got, err := tt.server.Answer(hextest.Bytes(t, "0012 0063", "00000007 ffff 00"))
+			if err != nil {
+				t.Fatal(err)
+			}
+
+			if diff := cmp.Diff(hextest.Bytes(t, tt.want), got); diff != "" {
+				t.Errorf("the rejection differs (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
 // Handlers of ApiVersions can make a server look like an old broker. The
 // response to a newer client must have version 0, whether the handler or the
 // server rejects the version.
