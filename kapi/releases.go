@@ -45,7 +45,8 @@ func ReleaseVersions(name string) (v Versions, found bool) {
 
 // GuessRelease returns the Kafka release that best matches the versions offered
 // by a broker. If several releases match equally well, it returns the oldest.
-// exact reports whether the highest versions of all offered APIs match.
+// exact reports whether the highest versions of all offered APIs match. It is
+// false if no API is offered.
 //
 // APIs that the broker does not offer are ignored, because they may be disabled
 // or only for controllers. The lowest versions are ignored, too: Kafka 4
@@ -64,5 +65,5 @@ func GuessRelease(offered Versions) (name string, exact bool) {
 			name, fewest = releases.Names()[i], wrong
 		}
 	}
-	return name, fewest == 0
+	return name, fewest == 0 && len(offered) > 0
 }

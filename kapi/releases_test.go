@@ -52,3 +52,12 @@ func TestGuessRelease(t *testing.T) {
 		}
 	}
 }
+
+// A broker lists no API if it rejects an ApiVersions request as invalid.
+func TestGuessReleaseIsInexactWithoutAPIs(t *testing.T) {
+	offered := kapi.VersionsOf(kafka.NewApiVersionsResponse())
+
+	if guess, exact := kapi.GuessRelease(offered); exact {
+		t.Errorf("guessed exactly %s, want an inexact match", guess)
+	}
+}
