@@ -74,8 +74,8 @@ type Readings struct {
 // reading needs an unknown tagged field and the other does not.
 //
 // For other messages, the result is also nil unless src is valid with the prefix. That reading is
-// preferred if no plain body is valid, or if m is a metadata record with a single version
-// whose plain reading needs an unknown tagged field.
+// preferred if no plain body is valid, or if m is a metadata record with a single version.
+// The body of such a record is unlikely to start with the three bytes of its own prefix.
 func (c *Catalog) Readings(m *model.Message, src []byte) *Readings {
 	version, err := c.VersionOf(m, src, WithPrefix)
 	if err != nil {
@@ -93,7 +93,7 @@ func (c *Catalog) Readings(m *model.Message, src []byte) *Readings {
 	case len(plain) == 0:
 		r.PreferPrefixed = true
 	case !IsStoredWithPrefix(m):
-		r.PreferPrefixed = m.Type == model.Metadata && m.Valid.Low == m.Valid.High && !plainKnown
+		r.PreferPrefixed = m.Type == model.Metadata && m.Valid.Low == m.Valid.High
 	case binary.BigEndian.Uint16(src) != 0:
 		r.PreferPrefixed = r.ValidPrefixed
 	default:
