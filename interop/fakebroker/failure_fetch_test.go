@@ -3,6 +3,7 @@ package fakebroker_test
 // This file tests the advice under "Report an error" in docs/server.md for Fetch.
 
 import (
+	"sync/atomic"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -61,10 +62,10 @@ func TestFranzMissesDenialThatFetchHandlerReturns(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	denialsLeft := 2 // guarded by the broker's lock
+	var denials atomic.Int32
 	b.Before = func(_ *kapi.RequestHeader, req kwire.Message) error {
-		if _, isFetch := req.(*kafka.FetchRequest); isFetch && denialsLeft > 0 {
-			denialsLeft--
+		if _, isFetch := req.(*kafka.FetchRequest); isFetch && denials.Load() < 2 {
+			denials.Add(1)
 			return kerror.TopicAuthorizationFailed.Err()
 		}
 		return nil
@@ -73,6 +74,9 @@ func TestFranzMissesDenialThatFetchHandlerReturns(t *testing.T) {
 
 	fetches := consumeOrders(t, addr).PollFetches(ctx)
 
+	if denials.Load() == 0 {
+		t.Error("the broker denied no request")
+	}
 	if err := fetches.Err(); err != nil || fetches.NumRecords() != 1 {
 		t.Errorf("the first poll returns %d records and error %v, want the record and no error", fetches.NumRecords(), err)
 	}
