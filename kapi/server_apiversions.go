@@ -59,8 +59,10 @@ func (s *Server) apiVersions() *kafka.ApiVersionsResponse {
 // versionRejection returns the response to an ApiVersions request that is too new.
 //
 // If a handler decides what the server advertises, the response lists what Kafka's does: only
-// ApiVersions, or nothing if the server lacks version 3, like Kafka before 2.4. franz-go would
-// adopt a longer list, and never ask the handler. Before v1.19.1, it adopts any list.
+// ApiVersions. franz-go would adopt a longer list, and never ask the handler.
+//
+// If that handler has version 0 but lacks version 3, the list is empty, as it was before Kafka 2.4.
+// franz-go before v1.19.1 retries only after an empty list, and adopts any other.
 func (s *Server) versionRejection() *kafka.ApiVersionsResponse {
 	resp := s.apiVersions()
 	resp.ErrorCode = kerror.UnsupportedVersion
@@ -70,7 +72,7 @@ func (s *Server) versionRejection() *kafka.ApiVersionsResponse {
 		return resp
 	}
 
-	// After an empty list, clients retry with version 0.
+	// After an empty list, clients retry with version 0, so the handler must have it.
 	likeOldKafka := handler.versions.Lowest == 0 && handler.versions.Highest < 3
 	resp.ApiKeys = slices.DeleteFunc(resp.ApiKeys, func(api kafka.ApiVersionsResponseApiVersion) bool {
 		return likeOldKafka || kafka.Key(api.ApiKey) != kafka.KeyApiVersions

@@ -295,8 +295,12 @@ type apiVersions0To2 struct{ kafka.ApiVersionsRequest }
 // apiVersions1To2 lacks version 0 as well.
 type apiVersions1To2 struct{ kafka.ApiVersionsRequest }
 
+// apiVersions0To3 has the versions of Kafka 2.4.
+type apiVersions0To3 struct{ kafka.ApiVersionsRequest }
+
 func (*apiVersions0To2) Info() kwire.Info { return apiVersionsInfo(0, 2) }
 func (*apiVersions1To2) Info() kwire.Info { return apiVersionsInfo(1, 2) }
+func (*apiVersions0To3) Info() kwire.Info { return apiVersionsInfo(0, 3) }
 
 func apiVersionsInfo(lowest, highest int16) kwire.Info {
 	info := kafka.NewApiVersionsRequest().Info()
@@ -306,17 +310,19 @@ func apiVersionsInfo(lowest, highest int16) kwire.Info {
 
 // Kafka before 2.4 sends an empty list, and franz-go before v1.19.1 retries only after that.
 // Clients then retry with version 0, so a handler that lacks it must list its versions.
-func TestRejectionIfHandlerLacksVersion3(t *testing.T) {
-	var from0, from1 kapi.Server
-	kapi.Handle(&from0, func(*kafka.RequestHeader, *apiVersions0To2, *kafka.ApiVersionsResponse) error { return nil })
-	kapi.Handle(&from1, func(*kafka.RequestHeader, *apiVersions1To2, *kafka.ApiVersionsResponse) error { return nil })
+func TestRejectionIsEmptyOnlyIfHandlerIsLikeOldKafka(t *testing.T) {
+	var from0To2, from1To2, from0To3 kapi.Server
+	kapi.Handle(&from0To2, func(*kafka.RequestHeader, *apiVersions0To2, *kafka.ApiVersionsResponse) error { return nil })
+	kapi.Handle(&from1To2, func(*kafka.RequestHeader, *apiVersions1To2, *kafka.ApiVersionsResponse) error { return nil })
+	kapi.Handle(&from0To3, func(*kafka.RequestHeader, *apiVersions0To3, *kafka.ApiVersionsResponse) error { return nil })
 
 	for name, tt := range map[string]struct {
 		server *kapi.Server
 		want   string // the size, the correlation ID, UNSUPPORTED_VERSION, and the list
 	}{
-		"with_version_0":    {&from0, "0000000a 00000007 0023 00000000"},
-		"without_version_0": {&from1, "00000010 00000007 0023 00000001 0012 0001 0002"},
+		"without_version_3":        {&from0To2, "0000000a 00000007 0023 00000000"},
+		"without_versions_0_and_3": {&from1To2, "00000010 00000007 0023 00000001 0012 0001 0002"},
+		"with_version_3":           {&from0To3, "00000010 00000007 0023 00000001 0012 0000 0003"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got, err := tt.server.Answer(hextest.Bytes(t, "0012 0063", "00000007 ffff 00"))
