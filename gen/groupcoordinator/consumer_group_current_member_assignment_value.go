@@ -223,8 +223,7 @@ func (m *ConsumerGroupCurrentMemberAssignmentValueTopicPartitions) encode(e *cod
 	if m.AssignmentEpochs == nil || len(m.AssignmentEpochs) != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.

@@ -234,8 +234,7 @@ func (m *ConsumerGroupMemberMetadataValue) encode(e *codec.Encoder, b []byte, ve
 	if m.ClassicMemberMetadata == nil || !m.ClassicMemberMetadata.isDefault() || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.

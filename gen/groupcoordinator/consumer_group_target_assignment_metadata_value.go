@@ -96,8 +96,7 @@ func (m *ConsumerGroupTargetAssignmentMetadataValue) encode(e *codec.Encoder, b 
 	if m.AssignmentTimestamp != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.

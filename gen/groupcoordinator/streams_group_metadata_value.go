@@ -166,8 +166,7 @@ func (m *StreamsGroupMetadataValue) encode(e *codec.Encoder, b []byte, version i
 	if m.ValidatedTopologyEpoch != -1 || m.LastAssignmentConfigs == nil || len(m.LastAssignmentConfigs) != 0 || m.StoredDescriptionTopologyEpoch != -1 || m.FailedDescriptionTopologyEpoch != -1 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.

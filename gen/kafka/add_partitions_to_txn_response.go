@@ -265,9 +265,6 @@ func (m *AddPartitionsToTxnResponse) encode(e *codec.Encoder, b []byte, version 
 		}
 
 		b = codec.AppendClassicLen(b, len(m.ResultsByTopicV3AndBelow))
-		if e.Failed() {
-			return b
-		}
 		for j := range m.ResultsByTopicV3AndBelow {
 			if b = m.ResultsByTopicV3AndBelow[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "ResultsByTopicV3AndBelow", j)
@@ -302,9 +299,6 @@ func (m *AddPartitionsToTxnResponse) encode(e *codec.Encoder, b []byte, version 
 		}
 
 		b = codec.AppendCompactLen(b, len(m.ResultsByTopicV3AndBelow))
-		if e.Failed() {
-			return b
-		}
 		for j := range m.ResultsByTopicV3AndBelow {
 			if b = m.ResultsByTopicV3AndBelow[j].encodeFlexible(e, b, version); e.Failed() {
 				return e.InElement(b, "ResultsByTopicV3AndBelow", j)

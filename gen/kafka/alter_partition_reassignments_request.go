@@ -192,9 +192,6 @@ func (m *AlterPartitionReassignmentsRequest) encode(e *codec.Encoder, b []byte, 
 	}
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
-	if e.Failed() {
-		return b
-	}
 	for j := range m.Topics {
 		if b = m.Topics[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)

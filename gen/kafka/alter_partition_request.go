@@ -329,9 +329,6 @@ func (m *AlterPartitionRequestPartitionData) encode(e *codec.Encoder, b []byte, 
 		}
 
 		b = codec.AppendCompactLen(b, len(m.NewIsrWithEpochs))
-		if e.Failed() {
-			return b
-		}
 		for j, list := 0, m.NewIsrWithEpochs; j < len(list); j++ {
 			elem := &list[j]
 			b = codec.Extend(b, 12)

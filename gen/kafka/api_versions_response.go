@@ -344,8 +344,7 @@ func (m *ApiVersionsResponse) encode(e *codec.Encoder, b []byte, version int16) 
 	if len(m.SupportedFeatures) != 0 || m.FinalizedFeaturesEpoch != -1 || len(m.FinalizedFeatures) != 0 || m.ZkMigrationReady || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.

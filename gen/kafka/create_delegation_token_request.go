@@ -166,9 +166,6 @@ func (m *CreateDelegationTokenRequest) encode(e *codec.Encoder, b []byte, versio
 		}
 
 		b = codec.AppendClassicLen(b, len(m.Renewers))
-		if e.Failed() {
-			return b
-		}
 		for j, list := 0, m.Renewers; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.PrincipalType), "PrincipalType"), elem.PrincipalType...)

@@ -178,9 +178,6 @@ func (m *ElectLeadersRequest) encode(e *codec.Encoder, b []byte, version int16) 
 		}
 
 		b = codec.AppendClassicLen(b, codec.NullableLen(m.TopicPartitions))
-		if e.Failed() {
-			return b
-		}
 		for j, list := 0, m.TopicPartitions; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.Topic), "Topic"), elem.Topic...)

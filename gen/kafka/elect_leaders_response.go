@@ -182,9 +182,6 @@ func (m *ElectLeadersResponse) encode(e *codec.Encoder, b []byte, version int16)
 		}
 
 		b = codec.AppendClassicLen(b, len(m.ReplicaElectionResults))
-		if e.Failed() {
-			return b
-		}
 		for j := range m.ReplicaElectionResults {
 			if b = m.ReplicaElectionResults[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "ReplicaElectionResults", j)

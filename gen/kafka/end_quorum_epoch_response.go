@@ -241,8 +241,7 @@ func (m *EndQuorumEpochResponse) encode(e *codec.Encoder, b []byte, version int1
 	if len(m.NodeEndpoints) != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.

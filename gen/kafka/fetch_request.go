@@ -449,9 +449,6 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 		}
 
 		b = codec.AppendClassicLen(b, len(m.Topics))
-		if e.Failed() {
-			return b
-		}
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)
@@ -504,9 +501,6 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 	binary.BigEndian.PutUint32(p[17:], uint32(m.SessionEpoch))
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
-	if e.Failed() {
-		return b
-	}
 	for j := range m.Topics {
 		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
 			return e.InElement(b, "Topics", j)
@@ -533,8 +527,7 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 	if m.ClusterId.Valid || m.ReplicaState != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.

@@ -553,9 +553,6 @@ func (m *FetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte
 		}
 
 		b = codec.AppendClassicLen(b, len(m.Responses))
-		if e.Failed() {
-			return b
-		}
 		for j := range m.Responses {
 			if b = m.Responses[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Responses", j)
@@ -594,8 +591,7 @@ func (m *FetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte
 	if len(m.NodeEndpoints) != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.
@@ -846,9 +842,6 @@ func (m *FetchResponsePartitionData) encodeClassic(e *codec.Encoder, b []byte, v
 	}
 
 	b = codec.AppendClassicLen(b, codec.NullableLen(m.AbortedTransactions))
-	if e.Failed() {
-		return b
-	}
 	for j, list := 0, m.AbortedTransactions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 16)
@@ -969,8 +962,7 @@ func (m *FetchResponsePartitionData) encodeFlexible(e *codec.Encoder, b []byte, 
 	if m.DivergingEpoch != nil || m.CurrentLeader != nil || m.SnapshotId != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.

@@ -233,8 +233,7 @@ func (m *FetchSnapshotRequest) encode(e *codec.Encoder, b []byte, version int16)
 	if m.ClusterId.Valid || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.
@@ -350,8 +349,7 @@ func (m *FetchSnapshotRequestPartitionSnapshot) encode(e *codec.Encoder, b []byt
 	if m.ReplicaDirectoryId != (kwire.UUID{}) || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.

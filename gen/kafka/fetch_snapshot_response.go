@@ -328,8 +328,7 @@ func (m *FetchSnapshotResponse) encode(e *codec.Encoder, b []byte, version int16
 	if len(m.NodeEndpoints) != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.
@@ -493,8 +492,7 @@ func (m *FetchSnapshotResponsePartitionSnapshot) encode(e *codec.Encoder, b []by
 	if m.CurrentLeader != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.

@@ -223,9 +223,6 @@ func (m *ListOffsetsRequest) encode(e *codec.Encoder, b []byte, version int16) [
 		}
 
 		b = codec.AppendClassicLen(b, len(m.Topics))
-		if e.Failed() {
-			return b
-		}
 		for j := range m.Topics {
 			if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
 				return e.InElement(b, "Topics", j)

@@ -395,9 +395,6 @@ func (m *OffsetFetchResponse) encode(e *codec.Encoder, b []byte, version int16) 
 		}
 
 		b = codec.AppendCompactLen(b, len(m.Groups))
-		if e.Failed() {
-			return b
-		}
 		for j := range m.Groups {
 			if b = m.Groups[j].encode(e, b, version); e.Failed() {
 				return e.InElement(b, "Groups", j)

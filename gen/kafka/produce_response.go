@@ -437,8 +437,7 @@ func (m *ProduceResponse) encode(e *codec.Encoder, b []byte, version int16) []by
 	if len(m.NodeEndpoints) != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.
@@ -767,8 +766,7 @@ func (m *ProduceResponsePartitionProduceResponse) encodeFlexible(e *codec.Encode
 	if m.CurrentLeader != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.

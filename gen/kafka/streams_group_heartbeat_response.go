@@ -419,9 +419,6 @@ func (m *StreamsGroupHeartbeatResponse) encode(e *codec.Encoder, b []byte, versi
 	b = binary.BigEndian.AppendUint32(b, uint32(m.EndpointInformationEpoch))
 
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.PartitionsByUserEndpoint))
-	if e.Failed() {
-		return b
-	}
 	for j := range m.PartitionsByUserEndpoint {
 		if b = m.PartitionsByUserEndpoint[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "PartitionsByUserEndpoint", j)

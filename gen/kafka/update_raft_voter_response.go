@@ -157,8 +157,7 @@ func (m *UpdateRaftVoterResponse) encode(e *codec.Encoder, b []byte, version int
 	if m.CurrentLeader != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.

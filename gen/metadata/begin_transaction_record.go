@@ -81,8 +81,7 @@ func (m *BeginTransactionRecord) encode(e *codec.Encoder, b []byte, version int1
 	if m.Name.Valid || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.

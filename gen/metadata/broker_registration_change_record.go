@@ -138,8 +138,7 @@ func (m *BrokerRegistrationChangeRecord) encode(e *codec.Encoder, b []byte, vers
 	if m.Fenced != 0 || m.InControlledShutdown != 0 || len(m.LogDirs) != 0 || m.CordonedLogDirs != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.

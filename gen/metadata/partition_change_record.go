@@ -185,8 +185,7 @@ func (m *PartitionChangeRecord) encode(e *codec.Encoder, b []byte, version int16
 	if m.Isr != nil || m.Leader != -2 || m.Replicas != nil || m.RemovingReplicas != nil || m.AddingReplicas != nil || m.LeaderRecoveryState != -1 || m.Directories != nil || m.EligibleLeaderReplicas != nil || m.LastKnownElr != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.

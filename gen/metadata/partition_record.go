@@ -197,8 +197,7 @@ func (m *PartitionRecord) encode(e *codec.Encoder, b []byte, version int16) []by
 	if m.LeaderRecoveryState != 0 || m.EligibleLeaderReplicas != nil || m.LastKnownElr != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.

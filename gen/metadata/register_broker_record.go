@@ -259,9 +259,6 @@ func (m *RegisterBrokerRecord) encode(e *codec.Encoder, b []byte, version int16)
 	binary.BigEndian.PutUint64(p[16:], uint64(m.BrokerEpoch))
 
 	b = codec.AppendCompactLen(b, len(m.EndPoints))
-	if e.Failed() {
-		return b
-	}
 	for j, list := 0, m.EndPoints; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
@@ -315,8 +312,7 @@ func (m *RegisterBrokerRecord) encode(e *codec.Encoder, b []byte, version int16)
 	if len(m.LogDirs) != 0 || m.CordonedLogDirs != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.

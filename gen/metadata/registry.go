@@ -9,8 +9,8 @@ import (
 	"github.com/kgen-go/kgen/kwire/codec"
 )
 
-// If this line does not compile, the version of the kgen module in go.mod is too
-// old for this code.
+// If this line does not compile, the version of kgen in go.mod does not support
+// this code. Regenerate the package, or require the kgen that generated it.
 const _ = codec.Generation5
 
 // NewMetadataRecord returns a new metadata record with the given key, with all

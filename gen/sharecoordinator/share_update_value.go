@@ -167,8 +167,7 @@ func (m *ShareUpdateValue) encode(e *codec.Encoder, b []byte, version int16) []b
 	if m.DeliveryCompleteCount != -1 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.

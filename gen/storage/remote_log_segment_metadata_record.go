@@ -263,8 +263,7 @@ func (m *RemoteLogSegmentMetadataRecord) encode(e *codec.Encoder, b []byte, vers
 	if m.TxnIndexEmpty || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.

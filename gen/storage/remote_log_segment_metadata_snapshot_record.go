@@ -205,8 +205,7 @@ func (m *RemoteLogSegmentMetadataSnapshotRecord) encode(e *codec.Encoder, b []by
 	if m.TxnIndexEmpty || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.

@@ -345,9 +345,6 @@ func (m *SubscriptionInfoData) encode(e *codec.Encoder, b []byte, version int16)
 
 	if version <= 6 {
 		b = codec.AppendClassicLen(b, len(m.PrevTasks))
-		if e.Failed() {
-			return b
-		}
 		for j := range m.PrevTasks {
 			if b = m.PrevTasks[j].encode(e, b, version); e.Failed() {
 				return e.InElement(b, "prevTasks", j)
@@ -355,9 +352,6 @@ func (m *SubscriptionInfoData) encode(e *codec.Encoder, b []byte, version int16)
 		}
 
 		b = codec.AppendClassicLen(b, len(m.StandbyTasks))
-		if e.Failed() {
-			return b
-		}
 		for j := range m.StandbyTasks {
 			if b = m.StandbyTasks[j].encode(e, b, version); e.Failed() {
 				return e.InElement(b, "standbyTasks", j)
@@ -381,9 +375,6 @@ func (m *SubscriptionInfoData) encode(e *codec.Encoder, b []byte, version int16)
 
 	if version >= 7 {
 		b = codec.AppendClassicLen(b, len(m.TaskOffsetSums))
-		if e.Failed() {
-			return b
-		}
 		for j := range m.TaskOffsetSums {
 			if b = m.TaskOffsetSums[j].encode(e, b, version); e.Failed() {
 				return e.InElement(b, "taskOffsetSums", j)
@@ -406,9 +397,6 @@ func (m *SubscriptionInfoData) encode(e *codec.Encoder, b []byte, version int16)
 
 	if version >= 11 {
 		b = codec.AppendClassicLen(b, len(m.ClientTags))
-		if e.Failed() {
-			return b
-		}
 		for j, list := 0, m.ClientTags; j < len(list); j++ {
 			elem := &list[j]
 			b = codec.AppendClassicLen(b, len(elem.Key))

@@ -213,9 +213,6 @@ func (m *TransactionLogValue) encode(e *codec.Encoder, b []byte, version int16) 
 		}
 
 		b = codec.AppendClassicLen(b, codec.NullableLen(m.TransactionPartitions))
-		if e.Failed() {
-			return b
-		}
 		for j, list := 0, m.TransactionPartitions; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.Topic), "Topic"), elem.Topic...)
@@ -269,8 +266,7 @@ func (m *TransactionLogValue) encode(e *codec.Encoder, b []byte, version int16) 
 	if m.PreviousProducerId != -1 || m.NextProducerId != -1 || m.NextProducerEpoch != -1 || m.ClientTransactionVersion != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.

@@ -12,8 +12,8 @@ import (
 	"github.com/kgen-go/kgen/kwire/codec"
 )
 
-// If this line does not compile, the version of the kgen module in go.mod is too
-// old for this code.
+// If this line does not compile, the version of kgen in go.mod does not support
+// this code. Regenerate the package, or require the kgen that generated it.
 const _ = codec.Generation5
 
 // A Key is an API key, the number that identifies a type of request and its
@@ -250,15 +250,7 @@ func SplitRequest(frame []byte) (header *RequestHeader, body []byte, err error) 
 // only the body is malformed, DecodeRequest returns the header along with the
 // error. [AppendRequestHeader] is the inverse.
 func DecodeRequest(frame []byte) (*RequestHeader, kwire.Message, error) {
-	header, n, err := DecodeRequestHeader(frame)
-	if err != nil {
-		return nil, nil, err
-	}
-	body, err := NewRequest(Key(header.RequestApiKey))
-	if err != nil {
-		return header, nil, codec.FrameError(frame, err)
-	}
-	return header, body, codec.FrameError(frame, body.Decode(frame[n:], header.RequestApiVersion))
+	return DecodeRequestWith(frame, 0)
 }
 
 // DecodeResponse decodes a response into body. A frame does not contain the
@@ -409,6 +401,12 @@ func (*FindCoordinatorRequest) Info() kwire.Info { return findCoordinatorRequest
 
 // SetDefaults sets all fields to their defaults.
 func (m *FindCoordinatorRequest) SetDefaults() { *m = FindCoordinatorRequest{} }
+
+// NewResponse returns the response to this request: a FindCoordinatorResponse
+// with all fields set to their defaults.
+func (*FindCoordinatorRequest) NewResponse() *FindCoordinatorResponse {
+	return NewFindCoordinatorResponse()
+}
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *FindCoordinatorRequest) Encode(dst []byte, version int16) ([]byte, error) {
@@ -963,10 +961,12 @@ func (m *Lease) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *
 			}
 			i = d.InField(m.Holder.decode(d, b, i, version), "Holder")
 		}
-	} else if m.Holder == nil {
-		m.Holder = new(LeaseParty)
 	} else {
-		*m.Holder = LeaseParty{}
+		if m.Holder == nil {
+			m.Holder = new(LeaseParty)
+		} else {
+			*m.Holder = LeaseParty{}
+		}
 	}
 
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 1, "Waiters") // checks that the input has 1+ bytes per element
@@ -994,13 +994,13 @@ func (m *LeaseWaiter) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	return b
 }
 
-func (m *LeaseWaiter) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *leaseSlabs, groups int) int {
+func (m *LeaseWaiter) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *leaseSlabs, remaining int) int {
 	var present bool
 	if present, i = d.Present(b, i, "Party"); !present {
 		m.Party = nil
 	} else {
 		if m.Party == nil {
-			m.Party = codec.New(&slabs.leasePartyList, groups, (len(b)-i)/2)
+			m.Party = codec.New(&slabs.leasePartyList, remaining, (len(b)-i)/2)
 		}
 		i = d.InField(m.Party.decode(d, b, i, version), "Party")
 	}
@@ -1093,6 +1093,10 @@ func (*LeaveGroupRequest) Info() kwire.Info { return leaveGroupRequestInfo }
 
 // SetDefaults sets all fields to their defaults.
 func (m *LeaveGroupRequest) SetDefaults() { *m = LeaveGroupRequest{} }
+
+// NewResponse returns the response to this request: a LeaveGroupResponse with
+// all fields set to their defaults.
+func (*LeaveGroupRequest) NewResponse() *LeaveGroupResponse { return NewLeaveGroupResponse() }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *LeaveGroupRequest) Encode(dst []byte, version int16) ([]byte, error) {
@@ -1622,6 +1626,10 @@ func (m *OffsetFetchRequest) SetDefaults() {
 	}
 }
 
+// NewResponse returns the response to this request: an OffsetFetchResponse
+// with all fields set to their defaults.
+func (*OffsetFetchRequest) NewResponse() *OffsetFetchResponse { return NewOffsetFetchResponse() }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *OffsetFetchRequest) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 1 || version > 10 {
@@ -1878,7 +1886,7 @@ func (m *OffsetFetchRequestGroup) encode(e *codec.Encoder, b []byte, version int
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *OffsetFetchRequestGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchRequestSlabs, groups int) int {
+func (m *OffsetFetchRequestGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 
 	if version >= 9 {
@@ -1899,13 +1907,13 @@ func (m *OffsetFetchRequestGroup) decode(d *codec.Decoder, b []byte, i int, vers
 		m.Topics = nil
 	} else {
 		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = slabs.offsetFetchRequestTopicsList.Make(n, groups, (len(b)-i)/2)
+			m.Topics = slabs.offsetFetchRequestTopicsList.Make(n, remaining, (len(b)-i)/2)
 		} else if n > len(m.Topics) {
 			clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 		}
 		m.Topics = m.Topics[:n]
 	}
-	topicsLeft := codec.Groups(groups, len(m.Topics))
+	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j, list := 0, m.Topics; j < len(list); j++ {
 		elem := &list[j]
 		if version <= 9 {
@@ -2253,9 +2261,6 @@ func (m *OffsetFetchResponse) encode(e *codec.Encoder, b []byte, version int16) 
 		}
 
 		b = codec.AppendCompactLen(b, len(m.Groups))
-		if e.Failed() {
-			return b
-		}
 		for j := range m.Groups {
 			if b = m.Groups[j].encode(e, b, version); e.Failed() {
 				return e.InElement(b, "Groups", j)
@@ -2363,12 +2368,12 @@ func (m *OffsetFetchResponseTopic) encodeClassic(e *codec.Encoder, b []byte, ver
 }
 
 // decodeClassic is for versions before 6.
-func (m *OffsetFetchResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, groups int) int {
+func (m *OffsetFetchResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 
 	n, i := d.ClassicArrayLen(b, i, codec.Classic, 16, "Partitions") // checks that the input has 16+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetFetchResponsePartitionList.Make(n, groups, (len(b)-i)/16)
+		m.Partitions = slabs.offsetFetchResponsePartitionList.Make(n, remaining, (len(b)-i)/16)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -2434,12 +2439,12 @@ func (m *OffsetFetchResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, ve
 }
 
 // decodeFlexible is for version 6 and later.
-func (m *OffsetFetchResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, groups int) int {
+func (m *OffsetFetchResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions") // checks that the input has 20+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetFetchResponsePartitionList.Make(n, groups, (len(b)-i)/20)
+		m.Partitions = slabs.offsetFetchResponsePartitionList.Make(n, remaining, (len(b)-i)/20)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -2488,17 +2493,17 @@ func (m *OffsetFetchResponseGroup) encode(e *codec.Encoder, b []byte, version in
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *OffsetFetchResponseGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, groups int) int {
+func (m *OffsetFetchResponseGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 2, "Topics") // checks that the input has 2+ bytes per element
 	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.offsetFetchResponseTopicsList.Make(n, groups, (len(b)-i)/2)
+		m.Topics = slabs.offsetFetchResponseTopicsList.Make(n, remaining, (len(b)-i)/2)
 	} else if n > len(m.Topics) {
 		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
 	}
 	m.Topics = m.Topics[:n]
-	topicsLeft := codec.Groups(groups, len(m.Topics))
+	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, topicsLeft-j); i < 0 {
 			return d.InElement(i, "Topics", j)
@@ -2544,7 +2549,7 @@ func (m *OffsetFetchResponseTopics) encode(e *codec.Encoder, b []byte, version i
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *OffsetFetchResponseTopics) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, groups int) int {
+func (m *OffsetFetchResponseTopics) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, remaining int) int {
 	if version <= 9 {
 		i = d.CompactString(b, i, &m.Name, "Name")
 		m.TopicId = kwire.UUID{}
@@ -2560,7 +2565,7 @@ func (m *OffsetFetchResponseTopics) decode(d *codec.Decoder, b []byte, i int, ve
 
 	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions") // checks that the input has 20+ bytes per element
 	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetFetchResponsePartitionsList.Make(n, groups, (len(b)-i)/20)
+		m.Partitions = slabs.offsetFetchResponsePartitionsList.Make(n, remaining, (len(b)-i)/20)
 	}
 	m.Partitions = m.Partitions[:n]
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -2895,12 +2900,6 @@ func (*FindCoordinatorRequest) SchemaFacts() string {
 		"; CoordinatorKeys []string 4+"
 }
 
-// NewResponse returns the response to this request: a FindCoordinatorResponse
-// with all fields set to their defaults.
-func (*FindCoordinatorRequest) NewResponse() *FindCoordinatorResponse {
-	return NewFindCoordinatorResponse()
-}
-
 // SchemaFacts describes the fields for package kreflect.
 func (*FindCoordinatorResponse) SchemaFacts() string {
 	return "" +
@@ -2950,10 +2949,6 @@ func (*LeaveGroupRequest) SchemaFacts() string {
 		"; Reason string 5+ null=5+ ignorable"
 }
 
-// NewResponse returns the response to this request: a LeaveGroupResponse with
-// all fields set to their defaults.
-func (*LeaveGroupRequest) NewResponse() *LeaveGroupResponse { return NewLeaveGroupResponse() }
-
 // SchemaFacts describes the fields for package kreflect.
 func (*LeaveGroupResponse) SchemaFacts() string {
 	return "" +
@@ -2992,10 +2987,6 @@ func (*OffsetFetchRequest) SchemaFacts() string {
 		"; TopicId uuid 10+ ignorable" +
 		"; PartitionIndexes []int32 8+"
 }
-
-// NewResponse returns the response to this request: an OffsetFetchResponse
-// with all fields set to their defaults.
-func (*OffsetFetchRequest) NewResponse() *OffsetFetchResponse { return NewOffsetFetchResponse() }
 
 // SchemaFacts describes the fields for package kreflect.
 func (*OffsetFetchResponse) SchemaFacts() string {

@@ -22,8 +22,8 @@ import (
 	"github.com/kgen-go/kgen/kwire/codec"
 )
 
-// If this line does not compile, the version of the kgen module in go.mod is too
-// old for this code.
+// If this line does not compile, the version of kgen in go.mod does not support
+// this code. Regenerate the package, or require the kgen that generated it.
 const _ = codec.Generation5
 
 // A Key is an API key, the number that identifies a type of request and its
@@ -236,15 +236,7 @@ func SplitRequest(frame []byte) (header *RequestHeader, body []byte, err error) 
 // only the body is malformed, DecodeRequest returns the header along with the
 // error. [AppendRequestHeader] is the inverse.
 func DecodeRequest(frame []byte) (*RequestHeader, kwire.Message, error) {
-	header, n, err := DecodeRequestHeader(frame)
-	if err != nil {
-		return nil, nil, err
-	}
-	body, err := NewRequest(Key(header.RequestApiKey))
-	if err != nil {
-		return header, nil, codec.FrameError(frame, err)
-	}
-	return header, body, codec.FrameError(frame, body.Decode(frame[n:], header.RequestApiVersion))
+	return DecodeRequestWith(frame, 0)
 }
 
 // DecodeResponse decodes a response into body. A frame does not contain the
@@ -1103,8 +1095,7 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 	if m.ClusterId.Valid || m.ReplicaState != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
-	// There are no tagged fields to write.
-	return append(b, 0)
+	return append(b, 0) // no tagged fields
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.
