@@ -16,6 +16,7 @@ import (
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
 )
 
 // connect connects a new client. The context must leave time for addresses that do
@@ -189,7 +190,7 @@ func testRebalance(t *testing.T, addr string, java func(string) string) {
 	// member has waited.
 	join := func(group string, timeout time.Duration) time.Duration {
 		c := connect(t.Context(), t, addr)
-		subscription, err := kapi.AppendVersioned(nil, &kafka.ConsumerProtocolSubscription{Topics: []string{"t"}}, 1)
+		subscription, err := kwire.AppendVersioned(nil, &kafka.ConsumerProtocolSubscription{Topics: []string{"t"}}, 1)
 		if err != nil {
 			t.Fatal(err)
 		}

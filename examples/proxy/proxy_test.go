@@ -97,7 +97,7 @@ func exchange(t *testing.T, p *Proxy, req, resp kwire.Message, version int16) (t
 // Names must be changed in subscriptions and ACLs, too, but not those of internal topics.
 func TestRename(t *testing.T) {
 	p := &Proxy{Prefix: "p-"}
-	sub, err := kapi.AppendVersioned(nil, &kafka.ConsumerProtocolSubscription{Topics: []string{"a", "__b"}}, 0)
+	sub, err := kwire.AppendVersioned(nil, &kafka.ConsumerProtocolSubscription{Topics: []string{"a", "__b"}}, 0)
 	if err != nil {
 		t.Fatal(err)
 	}

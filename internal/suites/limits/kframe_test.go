@@ -37,7 +37,7 @@ func twoPartitions(t testing.TB, size int) []byte {
 
 // emptySubscribed returns a JoinGroup request with a subscription to empty names.
 func emptySubscribed(t testing.TB, size int) []byte {
-	data, err := kapi.AppendVersioned(nil, &kafka.ConsumerProtocolSubscription{Topics: make([]string, size/2)}, 0)
+	data, err := kwire.AppendVersioned(nil, &kafka.ConsumerProtocolSubscription{Topics: make([]string, size/2)}, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
