@@ -30,7 +30,7 @@ func TestAddKgenWhereGitCannotReadTheClone(t *testing.T) {
 			clone := t.TempDir()
 			err := os.CopyFS(clone, fstest.MapFS{
 				".git":             {Mode: fs.ModeDir},
-				"go.mod":           {Data: []byte("module " + KgenModule + "\n\ngo 1.24.0\n")},
+				"go.mod":           {Data: []byte("module " + KgenModule + "\n\ngo 1.25.0\n")},
 				"go.sum":           {Data: []byte(goSum)},
 				"cmd/kgen/main.go": {Data: []byte("package main\n\nfunc main() {}\n")},
 			})
@@ -50,7 +50,7 @@ func TestAddKgenWhereGitCannotReadTheClone(t *testing.T) {
 }
 
 func TestChangesEscapePaths(t *testing.T) {
-	const start = "module example.com/app\n\ngo 1.24.0\n"
+	const start = "module example.com/app\n\ngo 1.25.0\n"
 
 	got := changesBetween(t,
 		map[string]string{"go.mod": start},
@@ -85,15 +85,15 @@ func TestNoteOnRaisedGoLine(t *testing.T) {
 		before, after map[string]string
 		want          string
 	}{
-		"unchanged":          {files("go 1.24.0", ""), files("go 1.24.0", ""), ""},
-		"patch":              {files("go 1.24", ""), files("go 1.24.0", ""), ""},
-		"prerelease":         {files("go 1.24rc1", ""), files("go 1.24.0", ""), ""},
-		"release":            {files("go 1.22.3", ""), files("go 1.24.0", ""), module},
-		"old_loops":          {files("go 1.9", ""), files("go 1.24.0", ""), module + loops},
-		"no_go_line":         {files("", ""), files("go 1.24.0", ""), module + loops},
-		"with_workspace":     {files("go 1.21", "go 1.23"), files("go 1.24.0", "go 1.24.0"), both + loops},
-		"patch_of_workspace": {files("go 1.23", "go 1.24"), files("go 1.24.0", "go 1.24.0"), member},
-		"only_workspace":     {files("go 1.24.0", "go 1.23"), files("go 1.24.0", "go 1.24.0"), workspace},
+		"unchanged":          {files("go 1.25.0", ""), files("go 1.25.0", ""), ""},
+		"patch":              {files("go 1.25", ""), files("go 1.25.0", ""), ""},
+		"prerelease":         {files("go 1.25rc1", ""), files("go 1.25.0", ""), ""},
+		"release":            {files("go 1.22.3", ""), files("go 1.25.0", ""), module},
+		"old_loops":          {files("go 1.9", ""), files("go 1.25.0", ""), module + loops},
+		"no_go_line":         {files("", ""), files("go 1.25.0", ""), module + loops},
+		"with_workspace":     {files("go 1.21", "go 1.23"), files("go 1.25.0", "go 1.25.0"), both + loops},
+		"patch_of_workspace": {files("go 1.23", "go 1.25"), files("go 1.25.0", "go 1.25.0"), member},
+		"only_workspace":     {files("go 1.25.0", "go 1.23"), files("go 1.25.0", "go 1.25.0"), workspace},
 	} {
 		t.Run(name, func(t *testing.T) {
 			changes := changesBetween(t, tt.before, tt.after)
