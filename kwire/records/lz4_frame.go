@@ -16,9 +16,8 @@ import (
 //	04 22 4d 18  60     40      82        04 00 00 80      70 6c 75 6d  00 00 00 00
 //	magic        flags  64 KiB  checksum  4 bytes, stored  the block    end mark
 //
-// This file parses frames itself and uses the library only for blocks. Depending on
-// its version, lz4.Reader leaks pooled data into its output or recurses without
-// bound on crafted input.
+// This file parses frames itself and uses the library only for blocks, because lz4.Reader
+// rejects frames that Kafka reads, and reads some that Kafka rejects.
 const (
 	lz4Magic         = "\x04\x22\x4d\x18"
 	lz4MinHeaderSize = 7

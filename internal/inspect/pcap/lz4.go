@@ -3,45 +3,9 @@ package pcap
 import (
 	"bufio"
 	"encoding/binary"
-	"errors"
-	"io"
 
 	"github.com/pierrec/lz4/v4"
 )
-
-// An lz4Reader decompresses a sequence of LZ4 frames.
-//
-// Depending on its version, lz4.Reader stops after the first frame, takes a
-// truncated frame for a complete one, returns stale data for an empty block, or
-// recurses without bound on legacy frames. So it only ever sees an [lz4Frame].
-type lz4Reader struct {
-	src   *bufio.Reader
-	frame *lz4.Reader // nil between frames
-}
-
-func (r *lz4Reader) Read(p []byte) (int, error) {
-	for {
-		if r.frame == nil {
-			frame, err := openLZ4Frame(r.src)
-			if err != nil {
-				return 0, err
-			}
-			r.frame = lz4.NewReader(frame)
-		}
-
-		n, err := r.frame.Read(p)
-		if !errors.Is(err, io.EOF) {
-			return n, err
-		}
-
-		// Reset recycles the buffers but keeps the history, so the reader is not reused.
-		r.frame.Reset(nil)
-		r.frame = nil
-		if n > 0 {
-			return n, nil
-		}
-	}
-}
 
 // The flags in an LZ4 frame header that add optional fields.
 const (
@@ -50,44 +14,19 @@ const (
 	lz4BlockChecksum   = 1 << 4
 )
 
-// An lz4Frame reads the compressed bytes of exactly one frame, without its empty
-// blocks. It returns [io.EOF] only at the end of the frame.
-type lz4Frame struct {
+// lz4Frames passes on the compressed bytes of a sequence of LZ4 frames, and fails at a frame
+// of the legacy format, on which lz4.Reader recurses without bound.
+type lz4Frames struct {
 	src       *bufio.Reader
-	flags     byte
-	remaining int64 // of the current part: the header, a block or the trailer
-	inTrailer bool
+	inFrame   bool  // the next part is a block or the trailer
+	flags     byte  // of that frame
+	remaining int64 // of the current part: a header, a block or a trailer
 }
 
-// openLZ4Frame returns the next frame, or [io.EOF] at the end of src.
-func openLZ4Frame(src *bufio.Reader) (*lz4Frame, error) {
-	if err := skipSkippableFrames(src); err != nil {
-		return nil, err
-	}
-
-	const minHeaderSize = 7
-	header, err := src.Peek(minHeaderSize)
-	switch {
-	case len(header) == 0:
-		return nil, err
-	case err != nil:
-		return nil, noEOF(err)
-	case string(header[:len(lz4Magic)]) != lz4Magic:
-		return nil, lz4.ErrInvalidFrame
-	}
-
-	f := &lz4Frame{src: src, flags: header[len(lz4Magic)]}
-	f.remaining = minHeaderSize + f.optional(lz4ContentSize, 8)
-	return f, nil
-}
-
-func (f *lz4Frame) Read(p []byte) (int, error) {
-	for f.remaining == 0 {
-		if f.inTrailer {
-			return 0, io.EOF
-		}
+func (f *lz4Frames) Read(p []byte) (int, error) {
+	if f.remaining == 0 {
 		if err := f.nextPart(); err != nil {
-			return 0, noEOF(err)
+			return 0, err
 		}
 	}
 
@@ -96,30 +35,50 @@ func (f *lz4Frame) Read(p []byte) (int, error) {
 	return n, noEOF(err)
 }
 
-// nextPart starts the next block or the trailer, or skips an empty block.
-func (f *lz4Frame) nextPart() error {
+// nextPart measures the next part. It returns io.EOF only between frames.
+func (f *lz4Frames) nextPart() error {
+	if !f.inFrame {
+		return f.startFrame()
+	}
+
 	const prefixSize, uncompressed = 4, 1 << 31
 	prefix, err := f.src.Peek(prefixSize)
 	if err != nil {
+		return noEOF(err)
+	}
+
+	if length := binary.LittleEndian.Uint32(prefix); length != 0 {
+		f.remaining = prefixSize + int64(length&^uncompressed) + f.optional(lz4BlockChecksum, 4)
+		return nil
+	}
+	f.remaining = prefixSize + f.optional(lz4ContentChecksum, 4)
+	f.inFrame = false
+	return nil
+}
+
+func (f *lz4Frames) startFrame() error {
+	if err := skipSkippableFrames(f.src); err != nil {
 		return err
 	}
 
-	length := binary.LittleEndian.Uint32(prefix)
-	blockSize := prefixSize + int64(length&^uncompressed) + f.optional(lz4BlockChecksum, 4)
-	switch length {
-	case 0:
-		f.remaining = prefixSize + f.optional(lz4ContentChecksum, 4)
-		f.inTrailer = true
-	case uncompressed, 1: // one compressed byte has no room for content
-		_, err = f.src.Discard(int(blockSize))
-	default:
-		f.remaining = blockSize
+	const minHeaderSize = 7
+	header, err := f.src.Peek(minHeaderSize)
+	switch {
+	case len(header) == 0:
+		return err
+	case err != nil:
+		return noEOF(err)
+	case string(header[:len(lz4Magic)]) != lz4Magic:
+		return lz4.ErrInvalidFrame
 	}
-	return err
+
+	f.inFrame, f.flags = true, header[len(lz4Magic)]
+	f.remaining = minHeaderSize + f.optional(lz4ContentSize, 8)
+	return nil
 }
 
 // optional returns size if the frame has the flag, and 0 otherwise.
-func (f *lz4Frame) optional(flag byte, size int64) int64 {
+func (f *lz4Frames) optional(flag byte, size int64) int64 {
 	if f.flags&flag == 0 {
 		return 0
 	}

@@ -5,19 +5,18 @@ import (
 	"strings"
 )
 
-// A Malformed is compressed data that a reader must reject, but that the library for its codec mishandles.
+// A Malformed is compressed data that a reader must reject, and that a decoder easily mishandles.
 type Malformed struct {
 	Name  string
 	Codec int
 	Frame []byte
 }
 
-// MalformedFrames lists the frames that the libraries are known to mishandle.
+// MalformedFrames lists such data for zstd and LZ4.
 var MalformedFrames = []Malformed{zstdLargeWeights, LZ4Overrun}
 
 // In zstdLargeWeights, the Huffman weights of both blocks have a table of 15 bits, although the
 // format allows only 6. In the second table, one symbol has all 32,768 states.
-// klauspost/compress panics on it before v1.20.2.
 var zstdLargeWeights = Malformed{
 	Name:  "zstd with a large table of weights",
 	Codec: codecZstd,
@@ -30,8 +29,8 @@ var zstdLargeWeights = Malformed{
 		"\x1f\x00"),
 }
 
-// LZ4Overrun has a block that ends 18 bytes after its limit. Without assembly, as on 386,
-// pierrec/lz4 v4.1.22 counts those bytes, although it has not written them.
+// LZ4Overrun has a block that ends 18 bytes after its limit. A decoder that counted
+// those bytes without writing them would expose the earlier content of its buffer.
 var LZ4Overrun = Malformed{
 	Name:  "LZ4 with a match after a full block",
 	Codec: codecLZ4,
