@@ -100,7 +100,7 @@ func (c *checker) checkUnset(v *allocSite) {
 
 // sendsNull reports whether v is encoded, and nil in f may become null instead of empty.
 func (c *checker) sendsNull(v *allocSite, f *field) bool {
-	if !f.hasMetadata || !f.nullable.ContainsAll(f.versions) {
+	if !f.inSchema() || !f.nullable.ContainsAll(f.versions) {
 		return false // Encode may write nil as empty
 	}
 
@@ -113,7 +113,7 @@ func (c *checker) sendsNull(v *allocSite, f *field) bool {
 // sendsField reports whether v is clearly sent in a version that has f, which the latest one does.
 // The version must be known, or else kapi must negotiate it.
 func (c *checker) sendsField(v *allocSite, f *field) bool {
-	if !f.hasMetadata || c.mayBeChanged(v) {
+	if !f.inSchema() || c.mayBeChanged(v) {
 		return false
 	}
 
