@@ -50,6 +50,8 @@ type DescribeClientQuotasRequestComponentData struct {
 	//
 	// The defaults of MatchType and Match silently find nothing. Set Match to a
 	// name, or set MatchType to 2 and Match to null.
+	//
+	// See kenum.QuotaMatchType for named values.
 	MatchType int8
 
 	// Name to look for when MatchType is 0; null for the other values.

@@ -23,16 +23,15 @@ import (
 
 // commentPositions has each position of a comment in commentedSchema.
 var commentPositions = []struct {
-	placeholder  string
-	declaration  string // the type or field that gets the comment
-	canDeprecate bool
+	placeholder string
+	declaration string // the type or field that gets the comment
 }{
-	{"ABOVE_BRACE", "Job", false},
-	{"BETWEEN_KEYS", "Job", true},
-	{"ON_FIELD", "Steps", true},
-	{"AFTER_NESTED", "JobStep", false},
-	{"AFTER_FIELDS", "Job", false},
-	{"ON_COMMON", "JobPart", false},
+	{"ABOVE_BRACE", "Job"},
+	{"BETWEEN_KEYS", "Job"},
+	{"ON_FIELD", "Steps"},
+	{"AFTER_NESTED", "JobStep"},
+	{"AFTER_FIELDS", "Job"},
+	{"ON_COMMON", "JobPart"},
 }
 
 const commentedSchema = `// Job is work.
@@ -64,14 +63,10 @@ func TestRandomCommentsArriveWhole(t *testing.T) {
 		r := rand.New(rand.NewPCG(seed, n))
 		text := commentedSchema
 		written := map[string]string{} // by declaration
-		mayBeDeprecated := map[string]bool{}
 		for _, p := range commentPositions {
 			comment := randomComment(r)
 			text = strings.Replace(text, p.placeholder, comment, 1)
 			written[p.declaration] += comment
-			if p.canDeprecate && strings.Contains(comment, "Deprecated:") {
-				mayBeDeprecated[p.declaration] = true
-			}
 		}
 
 		files := generate(t, modeltest.Set(t, &txtar.Archive{Files: []txtar.File{{Name: "Job.json", Data: []byte(text)}}}), "")
@@ -82,7 +77,7 @@ func TestRandomCommentsArriveWhole(t *testing.T) {
 		docs := docComments(t, file)
 		for name, comment := range written {
 			checkArrived(t, comment, docs[name])
-			if strings.Contains(docs[name], "Deprecated:") && !mayBeDeprecated[name] {
+			if strings.Contains(docs[name], "Deprecated:") && !strings.Contains(comment, "Deprecated:") {
 				t.Errorf("%s is deprecated:\n%s", name, docs[name])
 			}
 			if strings.HasPrefix(name, "Job") && !strings.Contains(docs[name], "\n\n\tfield ") {
@@ -100,10 +95,6 @@ func TestTextAboveBraceIsInert(t *testing.T) {
 	const generateLine = "//go:generate false\n" // at the start of a line here, go generate would run it
 	const text = generateLine + `//go:build ignore
 // +build ignore
-// Deprecated: use Task.
-//
-// Deprecated:
-// use Step.
 //
 // +build
 //
@@ -115,9 +106,27 @@ func TestTextAboveBraceIsInert(t *testing.T) {
 
 	checkUntouchedByTools(t, file)
 	_, got, _ := strings.Cut(docComments(t, file)["Job"], "\n\n")
-	want := "Deprecated - use Task.\n\nDeprecated - use Step.\n\n\"+build\"\n\nexport Job\n"
+	want := "\"+build\"\n\nexport Job\n"
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("comment differs (-want +got):\n%s", diff)
+	}
+}
+
+func TestAnyCommentCanDeprecate(t *testing.T) {
+	for _, p := range commentPositions {
+		t.Run(p.placeholder, func(t *testing.T) {
+			text := strings.Replace(commentedSchema, p.placeholder, "//\n// Deprecated: use Task.", 1)
+			for _, other := range commentPositions {
+				text = strings.Replace(text, other.placeholder+"\n", "", 1)
+			}
+
+			files := generate(t, modeltest.Set(t, &txtar.Archive{Files: []txtar.File{{Name: "Job.json", Data: []byte(text)}}}), "")
+
+			file := files[slices.IndexFunc(files, func(f File) bool { return f.Name == "job.go" })]
+			if got := docComments(t, file)[p.declaration]; !strings.Contains("\n\n"+got, "\n\nDeprecated: use Task.") {
+				t.Errorf("no paragraph deprecates %s:\n%s", p.declaration, got)
+			}
+		})
 	}
 }
 
