@@ -3025,7 +3025,7 @@ func (w *jsonWalker) readScalar(v reflect.Value) error {
 	target := v.Addr().Interface()
 	_, isBytes := target.(*[]byte)
 	isArray := w.in.at('[')
-	isOldUUID := isArray && v.Kind() == reflect.Array // early releases of kgen wrote 16 numbers
+	isOldUUID := isArray && v.Kind() == reflect.Array // stored JSON may have 16 numbers
 	text := w.in.value()
 
 	switch {
@@ -3039,7 +3039,7 @@ func (w *jsonWalker) readScalar(v reflect.Value) error {
 	return json.Unmarshal(text, target)
 }
 
-// readOldNullString reads {"Value": "a", "Valid": true}, which early releases of kgen wrote
+// readOldNullString reads {"Value": "a", "Valid": true}, which stored JSON may have
 // for a kwire.NullString. That type's own method would turn any other object into null.
 func (w *jsonWalker) readOldNullString(v reflect.Value) error {
 	var old struct {
