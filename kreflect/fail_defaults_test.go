@@ -11,8 +11,8 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// A template override can add fields to a struct and make SetDefaults do anything, and so can
-// a hand-written message. The results in this file do such things, so they are right only if
+// A hand-written message can have further fields, and its SetDefaults can do
+// anything. The results in this file do such things, so they are right only if
 // each one gets its own call of SetDefaults. A copy of another result would not do.
 
 // responseOf is a response whose results have type R. The schema of R consists of GroupId,

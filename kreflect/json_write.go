@@ -10,15 +10,9 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// UnknownTagsKey is the JSON key for the unknown tagged fields of a struct,
-// which Kafka's own converters omit. The value is a list of objects with a
-// number and base64 data:
-//
-//	"_unknownTaggedFields": [{"tag": 7, "data": "AQI="}]
-//
-// The key cannot clash with a field, because no field name starts with an
-// underscore.
-const UnknownTagsKey = "_unknownTaggedFields"
+// unknownTagsKey is the JSON key for the unknown tagged fields of a struct. It cannot
+// clash with a field, because no field name starts with an underscore.
+const unknownTagsKey = "_unknownTaggedFields"
 
 // AppendJSON appends m to dst as JSON and returns the extended buffer. The JSON
 // is the same, character for character, as that of Kafka's own converters:
@@ -30,7 +24,9 @@ const UnknownTagsKey = "_unknownTaggedFields"
 //
 // AppendJSON departs from those converters in two ways, so that nothing is lost. It
 // writes fields of type records as base64, where Kafka writes an empty string. It
-// also writes unknown tagged fields, under the key [UnknownTagsKey].
+// also writes unknown tagged fields, as a list of numbers with base64 data:
+//
+//	"_unknownTaggedFields": [{"tag": 7, "data": "AQI="}]
 //
 // Passwords and other secrets are included. To omit them, use [Log].
 //
@@ -101,7 +97,7 @@ func (w *jsonWriter) structure(s *Struct, v reflect.Value) error {
 			return fieldError("UnknownTags", kwire.ErrTagsNotInVersion,
 				"tagged fields are set, but this version is not flexible")
 		}
-		key(`"` + UnknownTagsKey + `":`)
+		key(`"` + unknownTagsKey + `":`)
 		w.tags(tags)
 	}
 

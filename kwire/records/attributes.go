@@ -34,11 +34,12 @@ func (c Codec) String() string {
 // Attributes are the flags of a batch. Re-encoding a batch preserves unknown bits.
 type Attributes int16
 
+// codecMask selects the bits that contain the codec.
+const codecMask Attributes = 0x07
+
 // The flags of a batch. Message sets only use the codec and, since magic 1,
 // LogAppendTime.
 const (
-	// CodecMask selects the bits that contain the codec.
-	CodecMask Attributes = 0x07
 	// LogAppendTime means that the broker set the timestamps on append, instead of the
 	// producer.
 	LogAppendTime Attributes = 1 << 3
@@ -54,11 +55,11 @@ const (
 )
 
 // Codec returns the codec. It may be unknown to this package.
-func (a Attributes) Codec() Codec { return Codec(a & CodecMask) }
+func (a Attributes) Codec() Codec { return Codec(a & codecMask) }
 
 // WithCodec returns a copy of a with the given codec.
 func (a Attributes) WithCodec(c Codec) Attributes {
-	return a&^CodecMask | Attributes(c)&CodecMask
+	return a&^codecMask | Attributes(c)&codecMask
 }
 
 // IsLogAppendTime reports whether the broker has set the timestamps.

@@ -91,7 +91,7 @@ func builtSize(recs []Record, limit int) int {
 		return 0
 	}
 
-	total := HeaderSize
+	total := headerSize
 	for i := range recs {
 		body := bodySize(&recs[i], recs[i].Timestamp-recs[0].Timestamp, int64(i))
 		size := lengthSize(body) + body

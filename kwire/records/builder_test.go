@@ -336,7 +336,7 @@ func TestBuilderWithoutReset(t *testing.T) {
 		b := newBuilder(t, &BuilderOptions{Codec: codec})
 		var batches [][]byte
 		for i := range 3 {
-			if b.Size() != HeaderSize || b.Len() != 0 {
+			if b.Size() != headerSize || b.Len() != 0 {
 				t.Errorf("%v: got size %d and %d records before the first record", codec, b.Size(), b.Len())
 			}
 			if err := b.Append(Record{Value: []byte{byte(i)}}); err != nil {

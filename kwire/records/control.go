@@ -68,8 +68,8 @@ func (r *Record) ControlType() (ControlType, error) {
 	return ControlType(binary.BigEndian.Uint16(r.Key[2:])), nil
 }
 
-// ControlKey returns the key of a control record of type t.
-func ControlKey(t ControlType) []byte {
+// controlKey returns the key of a control record of type t.
+func controlKey(t ControlType) []byte {
 	return binary.BigEndian.AppendUint16([]byte{0, 0}, uint16(t))
 }
 
@@ -115,7 +115,7 @@ func (m EndTxnMarker) Record(timestamp int64) Record {
 	return Record{
 		Timestamp:  timestamp,
 		Attributes: Control | Transactional,
-		Key:        ControlKey(m.Type),
+		Key:        controlKey(m.Type),
 		Value:      binary.BigEndian.AppendUint32([]byte{0, 0}, uint32(m.CoordinatorEpoch)),
 	}
 }

@@ -24,7 +24,7 @@ const (
 
 	// messageAttributes are the bits that messages of magic 1 use. Magic 0 only
 	// has the codec.
-	messageAttributes = CodecMask | LogAppendTime
+	messageAttributes = codecMask | LogAppendTime
 )
 
 // readMessage decodes the header of a message of magic 0 or 1 that fills src.
@@ -35,7 +35,7 @@ func readMessage(src []byte, at location, o *Options) (Batch, error) {
 		LeaderEpoch:   NoLeaderEpoch,
 		Magic:         int8(src[posMagic]),
 		CRC:           binary.BigEndian.Uint32(src[posMessageCRC:]),
-		Attributes:    Attributes(src[posMessageAttributes]) & CodecMask,
+		Attributes:    Attributes(src[posMessageAttributes]) & codecMask,
 		BaseTimestamp: NoTimestamp,
 		MaxTimestamp:  NoTimestamp,
 		ProducerID:    NoProducerID,

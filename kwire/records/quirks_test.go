@@ -21,7 +21,7 @@ func TestCompressionQuirks(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	content := plain[HeaderSize:]
+	content := plain[headerSize:]
 
 	for _, quirk := range compresstest.Quirks {
 		t.Run(quirk.Name, func(t *testing.T) {

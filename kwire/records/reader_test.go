@@ -324,7 +324,7 @@ func TestControlRecords(t *testing.T) {
 		"KRAFT_VERSION", "KRAFT_VOTERS", "control type 7",
 	}
 	for i, want := range names {
-		rec := Record{Attributes: Control, Key: ControlKey(ControlType(i))}
+		rec := Record{Attributes: Control, Key: controlKey(ControlType(i))}
 		got, err := rec.ControlType()
 		if err != nil || got.String() != want {
 			t.Errorf("type %d: got %v, %v, want %s", i, got, err, want)
@@ -338,7 +338,7 @@ func TestControlKeyOfApplication(t *testing.T) {
 	rec := Record{
 		Offset:     8,
 		Attributes: Transactional,
-		Key:        ControlKey(Commit),
+		Key:        controlKey(Commit),
 		Value:      []byte("\x00\x00\x00\x00\x00\x05"),
 	}
 	if kind, err := rec.ControlType(); !errors.Is(err, ErrNotControl) {
