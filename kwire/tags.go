@@ -14,6 +14,10 @@ import (
 // them, and Encode writes them again, so that they are not lost.
 //
 // The zero value is empty. Copies are independent of each other.
+//
+// In a struct of your own, give Tags a field name. A struct that embeds them inherits
+// [Tags.MarshalJSON], so its JSON would consist of only the tags. Empty Tags unmarshal
+// from null, and from the "" that goccy/go-json writes for them.
 type Tags struct {
 	// Equal Tags can have different lists. This field prevents comparing Tags,
 	// and structs that contain them, with ==.
