@@ -6,6 +6,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kgen-go/kgen/internal/compare"
+	"github.com/kgen-go/kgen/internal/compare/upgrade"
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/model/prune"
 )
@@ -95,5 +97,24 @@ func TestJSONPinKeepsTheOldVersionsOfAResponse(t *testing.T) {
 
 	if want := ": -versions Ping=0-3,PingRequest=3"; !strings.HasSuffix(got, want) {
 		t.Errorf("got %q, want it to end with %q", got, want)
+	}
+}
+
+func TestJSONNamesMembersOfOtherTypes(t *testing.T) {
+	pkg := packageOf(t, request("Ping", 901, "0", `"fields": []`))
+	removed := compare.Difference{
+		Kind:     upgrade.GoRemoved,
+		Class:    compare.Source,
+		API:      upgrade.WholePackage,
+		Message:  "Client",
+		Field:    "Poke",
+		Versions: model.None,
+		Old:      &compare.Location{Path: "client.go", Value: "func()"},
+	}
+
+	r := New(pkg, pkg, []compare.Difference{removed}, Options{})
+
+	if got, want := jsonOf(t, r, "Client", "Poke").Go, "Client.Poke"; got != want {
+		t.Errorf("Go name = %q, want %q", got, want)
 	}
 }
