@@ -39,9 +39,8 @@ func fillAddresses(v reflect.Value) (ports []*int32) {
 	return ports
 }
 
-// Addresses must find every host with an int32 port in a response. Those are the
-// addresses of brokers, and that of the controller in UpdateRaftVoter. The other
-// addresses, such as those in DescribeQuorum, have a uint16 port.
+// Addresses must find every host with an int32 port in a response, except for the controller
+// in UpdateRaftVoter. The other controllers, such as those in DescribeQuorum, have a uint16 port.
 func TestAddresses(t *testing.T) {
 	total := 0
 	for key := range kafka.Key(200) {
@@ -57,13 +56,14 @@ func TestAddresses(t *testing.T) {
 			total++
 		}
 
-		for version := resp.Info().Lowest; version <= resp.Info().Highest; version++ {
-			for a := range kapi.Addresses(resp, version) {
-				if *a.Host != "h" {
-					t.Errorf("%s v%d: host is %q, want h", resp.Info().Name, version, *a.Host)
-				}
-				delete(missing, a.Port)
+		if key == kafka.KeyUpdateRaftVoter {
+			clear(missing)
+		}
+		for a := range kapi.Addresses(resp) {
+			if *a.Host != "h" || !missing[a.Port] {
+				t.Errorf("%s: unexpected address %s:%d", resp.Info().Name, *a.Host, *a.Port)
 			}
+			delete(missing, a.Port)
 		}
 		if len(missing) > 0 {
 			t.Errorf("Addresses does not find %[2]d addresses in %[1]s", resp.Info().Name, len(missing))
@@ -79,7 +79,7 @@ func TestAddresses(t *testing.T) {
 		{Host: "a", Port: 1},
 		{Host: "b", Port: 2},
 	}}
-	for a := range kapi.Addresses(none, 4) {
+	for a := range kapi.Addresses(none) {
 		if *a.Host != "a" {
 			t.Errorf("host is %q, want a", *a.Host)
 		}
@@ -94,7 +94,7 @@ func TestAddressesContinuePastNullStructAndFirstList(t *testing.T) {
 	}
 
 	var hosts []string
-	for addr := range kapi.Addresses(resp, 0) {
+	for addr := range kapi.Addresses(resp) {
 		hosts = append(hosts, *addr.Host)
 	}
 	if want := []string{"a", "b"}; !slices.Equal(hosts, want) {

@@ -41,7 +41,7 @@ const (
 	messageLevel  levelKind = iota // the bottom of the stack
 	nullableLevel                  // a nullable struct; other structs need no level
 	arrayLevel                     // runs its steps once for each element
-	sectionLevel                   // pushes a taggedLevel for each field that the program reads
+	sectionLevel                   // pushes a taggedLevel for each field of the schema
 	taggedLevel                    // the content of one tagged field
 )
 

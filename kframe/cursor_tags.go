@@ -14,9 +14,13 @@ import (
 //	count  tag 0, 1 byte   tag 3, 1 byte
 //
 // If the program reads tags 1 and 3 of this section, the cursor first stores the defaults
-// of both. It then skips tag 0 by its size, and pushes a level for tag 3, whose steps
+// of both. It then passes tag 0, and pushes a level for tag 3, whose steps
 // overwrite the default. Tag 1 keeps its default. If the frame is being changed, the
 // cursor also records that tag 1 belongs before tag 3, in case it must be inserted.
+//
+// A broker ignores the size of a tagged field that it knows, and goes on where the value ends. With a
+// wrong size, a cursor that skipped the field would see other rows than the broker. So it reads every
+// tagged field of the schema, and skips only unknown ones by their size.
 
 // afterAllTags stands for the number of the next tagged field at the end of a section.
 const afterAllTags = math.MaxInt
@@ -69,7 +73,7 @@ func (c *cursor) continueSection(l *level) event {
 	return proceed
 }
 
-// nextTag enters the tagged field at the cursor if the program reads it, and otherwise skips it.
+// nextTag enters the tagged field at the cursor if the schema has it, and otherwise skips it.
 func (c *cursor) nextTag(l *level) event {
 	start := c.pos
 	number, sizeAt := uvarint(c.input, start)
@@ -89,25 +93,36 @@ func (c *cursor) nextTag(l *level) event {
 		c.recordOmitted(l.list.tags, number, start)
 	}
 
-	for k := range l.list.tags {
-		if t := &l.list.tags[k]; t.number == number {
-			c.push(level{
-				kind:   taggedLevel,
-				steps:  t.steps,
-				tag:    t,
-				start:  start,
-				prefix: sizeAt,
-				end:    from + size,
-			})
-			c.pos = from
-			return proceed
-		}
+	t := l.list.findTag(number)
+	if t == nil {
+		c.pos = from + size
+		return proceed
 	}
-	c.pos = from + size
+	c.push(level{
+		kind:   taggedLevel,
+		steps:  t.steps,
+		tag:    t,
+		start:  start,
+		prefix: sizeAt,
+		end:    from + size,
+	})
+	c.pos = from
 	return proceed
 }
 
-// leaveTaggedField skips what the steps of l have not read, and returns to the section.
+// findTag returns the tagged field of a section with the given number, or nil.
+func (s *step) findTag(number int) *tag {
+	for _, tags := range [...][]tag{s.tags, s.checked} {
+		for k := range tags {
+			if tags[k].number == number {
+				return &tags[k]
+			}
+		}
+	}
+	return nil
+}
+
+// leaveTaggedField checks the size of l, and returns to the section.
 func (c *cursor) leaveTaggedField(l *level) event {
 	// A Stream or Copy that has already dropped the declared end ignores the size, as
 	// kwire.Lenient does. The steps have read the whole field, so the cursor is at its real end.
@@ -119,7 +134,9 @@ func (c *cursor) leaveTaggedField(l *level) event {
 	if c.pos > l.end {
 		return c.fail(c.pos, kwire.ErrTagSize, "tagged field is longer than its size")
 	}
-	c.pos = l.end
+	if c.pos < l.end {
+		return c.fail(c.pos, kwire.ErrTagSize, "tagged field is shorter than its size")
+	}
 
 	if c.edit != nil && c.mayBeDefault(l) {
 		if c.pos > len(c.input) {

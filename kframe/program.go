@@ -57,6 +57,7 @@ type step struct {
 	node     int        // index into program.nodes, for rowEnd
 	body     []step     // of an element or an optional struct
 	tags     []tag      // that lead to rows or have a binding, sorted by number
+	checked  []tag      // the other tags of the schema, which are read only to check their sizes
 
 	hasRows          bool // the step is or contains a rowEnd
 	hasEmptyElements bool // the elements occupy no bytes

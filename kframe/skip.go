@@ -55,7 +55,7 @@ func (s *step) pass(b []byte, i int) int {
 		}
 		return skip(s.body, b, i+1)
 	case section:
-		return skipTags(b, i)
+		return s.skipTags(b, i)
 	}
 
 	n, i := s.kind.length(b, i)
@@ -77,16 +77,20 @@ func (s *step) pass(b []byte, i int) int {
 	return i + max(n, 0)*s.width
 }
 
-func skipTags(b []byte, i int) int {
+// skipTags is like pass for a section. A field of the schema must have the size that it claims.
+func (s *step) skipTags(b []byte, i int) int {
 	n, i := uvarint(b, i)
 	for ; n > 0; n-- {
-		var size int
-		_, i = uvarint(b, i)
+		var number, size int
+		number, i = uvarint(b, i)
 		if i < 0 {
 			return -1
 		}
 		size, i = uvarint(b, i)
 		if i < 0 || size > farthest-i {
+			return -1
+		}
+		if t := s.findTag(number); t != nil && skip(t.steps, b, i) != i+size {
 			return -1
 		}
 		i += size

@@ -20,7 +20,7 @@ func (m matcher) echoedField(to *Field, item *Struct) *Field {
 		return nil
 	}
 
-	for _, from := range item.Fields {
+	for _, from := range item.byPreference() {
 		isWanted := to.identifies() || from.MapKey || m.echoOnSuccess(to)
 		if isWanted && m.hasBoth(to, from) && sameMeaning(to, from) {
 			return from
@@ -93,7 +93,7 @@ func (m matcher) echoedArray(to *Field, item *Struct) *Field {
 // such as group IDs: the field with their entity, or else the first of their type, or nil.
 func (m matcher) keyFor(s *Struct, from *Field) *Field {
 	var first *Field
-	for _, to := range s.Fields {
+	for _, to := range s.byPreference() {
 		if to.Kind != from.Kind || to.Array || !m.hasBoth(to, from) || to.describesError() {
 			continue
 		}

@@ -10,7 +10,7 @@ import "slices"
 //	Responses           TopicData      Name           2
 //	PartitionResponses  PartitionData  Index          2
 //
-// The highest score wins, and among equals the first array in the schema.
+// The highest score wins, and among equals the first array on the wire.
 
 // findItems finds the items in parent that an array of results is about.
 func (m matcher) findItems(to *Field, parent *Struct) []itemSource {
@@ -42,7 +42,7 @@ func (m matcher) sources(to *Field, arrays ...*Field) []itemSource {
 
 // candidates returns the arrays of s that share a version with the results.
 func (m matcher) candidates(to *Field, s *Struct) (arrays []*Field) {
-	for _, from := range s.Fields {
+	for _, from := range s.byPreference() {
 		if from.Array && m.hasBoth(to, from) {
 			arrays = append(arrays, from)
 		}

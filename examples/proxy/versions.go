@@ -55,6 +55,12 @@ func (p *Proxy) advertise(a *api) bool {
 		a.MaxVersion = min(a.MaxVersion, limit)
 	}
 
+	// A page can end at a topic without the prefix. The client's next cursor would get the prefix, and
+	// skip topics. Without this API, Java uses Metadata.
+	if a.ApiKey == kafka.KeyDescribeTopicPartitions && p.Prefix != "" {
+		return false
+	}
+
 	metadata, isCapped := p.MaxVersions[kafka.KeyMetadata]
 	hidesTopicIDs := isCapped && metadata < 10
 	if hidesTopicIDs && needsTopicIDs[a.ApiKey] {

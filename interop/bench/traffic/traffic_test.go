@@ -95,7 +95,7 @@ func TestClientsAndRatesHaveEqualWeight(t *testing.T) {
 
 func TestSampleNamesNoHost(t *testing.T) {
 	for i, f := range mustLoad(t) {
-		for address := range kapi.Addresses(mustDecode(t, f), f.Version) {
+		for address := range kapi.Addresses(mustDecode(t, f)) {
 			if host := *address.Host; host != "127.0.0.1" {
 				t.Errorf("frame %d names the host %q", i, host)
 			}

@@ -1,0 +1,60 @@
+package kapi
+
+import (
+	"io"
+	"net"
+	"time"
+)
+
+// lingerTime is how long a shutdown waits for a client to close its side.
+const lingerTime = 500 * time.Millisecond
+
+// discardTime is how long a shutdown reads from a busy connection that has no CloseWrite.
+const discardTime = 5 * time.Millisecond
+
+// linger protects the last response before a shutdown. Closing a socket that has unread
+// requests would reset the connection and discard the data in transit.
+//
+// Without CloseWrite, nothing tells the client to close its side, so a wait would delay every
+// shutdown by lingerTime. So linger only discards the requests that a busy client has already
+// sent. A later request can still reset the connection.
+func (c *serverConn) linger() {
+	c.mu.Lock()
+	draining, wasBusy := c.draining, c.cutShort || c.active
+	c.mu.Unlock()
+	if !draining {
+		return
+	}
+
+	if conn, canHalfClose := c.conn.(interface{ CloseWrite() error }); canHalfClose {
+		conn.CloseWrite()
+		if wait := c.timeToLinger(); wait > 0 {
+			c.discardInput(wait)
+		}
+	} else if wasBusy && hasTCPAddr(c.conn) {
+		// A wrapper may ignore the deadline, or replace it for each read.
+		timer := time.AfterFunc(2*discardTime, c.finish)
+		defer timer.Stop()
+		c.discardInput(discardTime)
+	}
+}
+
+// timeToLinger shortens the wait for a producer with Acks 0, which may not read, and then keeps
+// writing records that linger would discard. An earlier response still gets lingerTime in all.
+func (c *serverConn) timeToLinger() time.Duration {
+	if !c.lastWasAcks0.Load() {
+		return lingerTime
+	}
+	return lingerTime - time.Since(c.respondedAt)
+}
+
+func hasTCPAddr(conn net.Conn) bool {
+	_, isTCP := conn.RemoteAddr().(*net.TCPAddr)
+	return isTCP
+}
+
+func (c *serverConn) discardInput(limit time.Duration) {
+	if err := c.conn.SetReadDeadline(time.Now().Add(limit)); err == nil {
+		io.Copy(io.Discard, c.conn)
+	}
+}
