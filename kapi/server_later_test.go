@@ -3,100 +3,242 @@ package kapi_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net"
 	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
-	"github.com/kgen-go/kgen/kwire"
+	"github.com/kgen-go/kgen/kerror"
 )
 
-func TestLater(t *testing.T) {
+// handleLater makes s finish each Produce request with f, and acknowledge it unless f returns an error.
+func handleLater(s *kapi.Server, f func(ctx context.Context, sequence int32, earlier error) error) (started *atomic.Int32) {
+	started = new(atomic.Int32)
+	kapi.HandleContext(s, func(ctx context.Context, h *header, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+		started.Add(1)
+		return kapi.Later(func(earlier error) error {
+			if err := f(ctx, sequenceIn(req), earlier); err != nil {
+				return err
+			}
+			return acknowledgeAll(h, req, resp)
+		})
+	})
+	return started
+}
+
+func postSequences(c *pipeClient, from, to int32) {
+	for sequence := from; sequence < to; sequence++ {
+		c.post(sequencedFrame(sequence))
+	}
+}
+
+func TestLaterOverlapsProduceAndFinishesInOrder(t *testing.T) {
 	const requests = 40
-	for name, want := range map[string]int{"success": requests + 1, "error": 3, "panic": 3, "inline": requests + 1, "shutdown": 16, "disconnect": 0} {
-		t.Run(name, func(t *testing.T) {
-			var admitted []int32
-			var running, finished atomic.Int32
-			s := &kapi.Server{Lock: new(sync.Mutex), Log: func(error) {}}
-			kapi.HandleContext(s, func(ctx context.Context, h *kapi.RequestHeader, _ *kafka.ProduceRequest, _ *kafka.ProduceResponse) error {
-				id := h.CorrelationId
-				admitted = append(admitted, id)
-				if name == "inline" && id%3 == 1 {
-					finished.Add(1)
-					return nil
-				}
-				if running.Add(1) > 16 {
-					t.Error("more than 16 requests overlap")
-				}
-				flushed := time.After(time.Duration(300-id%5*20) * time.Millisecond)
-				return kapi.Later(func(error) error {
-					defer running.Add(-1)
-					defer finished.Add(1)
-					switch {
-					case name == "error" && id == 3:
-						return errors.New("lost")
-					case name == "panic" && id == 3:
-						panic("lost")
-					case name == "disconnect":
-						<-ctx.Done()
-						return ctx.Err()
-					}
-					<-flushed
-					return nil
-				})
+	tests := map[string]struct {
+		maxFrame int
+		want     int32
+	}{
+		"count": {0, 16},
+		"bytes": {3 * len(sequencedFrame(0)), 3},
+	}
+	for name, test := range tests {
+		runInBubble(t, name, func(t *testing.T) {
+			var stored []int32
+			s := &kapi.Server{Lock: new(sync.Mutex), MaxFrame: test.maxFrame}
+			started := handleLater(s, func(_ context.Context, sequence int32, _ error) error {
+				time.Sleep(time.Duration(requests-sequence) * time.Second)
+				stored = append(stored, sequence)
+				return nil
 			})
-			kapi.Handle(s, func(*kapi.RequestHeader, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error {
-				if finished.Load() != requests {
-					t.Error("another API overtook Produce")
+			kapi.Handle(s, func(*header, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error {
+				if len(stored) != requests || !slices.IsSorted(stored) {
+					t.Errorf("the next API sees the batches %v, want all in order", stored)
 				}
 				return nil
 			})
-			wantError(t, s.Start("127.0.0.1:0"), nil)
-			defer s.Close()
+			c := newPipeClient(t, s)
 
-			var frames []byte
-			for id := range int32(requests) {
-				h := &kafka.RequestHeader{RequestApiVersion: 9, CorrelationId: id}
-				frames = must(kwire.AppendFrame(frames, h, 2, &kafka.ProduceRequest{Acks: -1}, 9))
-				if name == "disconnect" && id == 4 {
-					break
-				}
-			}
-			if name != "disconnect" {
-				h := &kafka.RequestHeader{RequestApiKey: int16(kafka.KeyHeartbeat), CorrelationId: requests}
-				frames = must(kwire.AppendFrame(frames, h, 1, kafka.NewHeartbeatRequest(), 0))
-			}
-			conn := must(net.Dial("tcp", s.Addr().String()))
-			defer conn.Close()
-			must(conn.Write(frames))
-			switch name {
-			case "shutdown":
-				eventually(t, "16 requests overlap", func() bool { return running.Load() == 16 })
-				go s.Shutdown(t.Context())
-			case "disconnect":
-				eventually(t, "5 requests overlap", func() bool { return running.Load() == 5 })
-				conn.Close()
-			}
+			postSequences(c, 0, requests)
+			c.post(requestFrameOf(kafka.NewHeartbeatRequest(), 0))
 
-			got := 0
-			for ; got <= requests; got++ {
-				frame, err := kwire.ReadFrame(conn, nil, 1<<20)
-				if err != nil {
-					break
-				}
-				if id := must(kwire.PeekResponse(frame)); int(id) != got {
-					t.Fatalf("response %d has correlation ID %d", got, id)
-				}
+			if synctest.Wait(); started.Load() != test.want {
+				t.Errorf("%d requests overlap, want %d", started.Load(), test.want)
 			}
-			conn.Close()
-			eventually(t, "the connection ends", func() bool { return s.OpenConnections() == 0 })
-			if got != want || !slices.IsSorted(admitted) {
-				t.Errorf("got %d responses, want %d; admitted %v", got, want, admitted)
+			wantCodes(t, c.produceCodes(requests), make([]kerror.Code, requests)...)
+			if !c.receive(kafka.NewHeartbeatResponse(), 0) {
+				t.Error("Heartbeat has no response")
 			}
 		})
 	}
+}
+
+func TestBatchBehindFailedFlushIsNotAcknowledged(t *testing.T) {
+	const ok, failed, refused = kerror.None, kerror.KafkaStorageError, kerror.NotEnoughReplicas
+	for name, want := range map[string][]int32{"respects earlier": {7, 8, 9}, "ignores earlier": {8, 9, 7, 8, 9}} {
+		runInBubble(t, name, func(t *testing.T) {
+			var stored []int32
+			s, flushes := new(kapi.Server), 0
+			handleLater(s, func(_ context.Context, sequence int32, earlier error) error {
+				time.Sleep(time.Second)
+				if flushes++; flushes == 1 {
+					return failed.Err()
+				}
+				if earlier != nil && name == "respects earlier" {
+					return earlier
+				}
+				stored = append(stored, sequence)
+				return nil
+			})
+			c := newPipeClient(t, s)
+
+			postSequences(c, 7, 10)
+			wantCodes(t, c.produceCodes(3), failed, refused, refused)
+			postSequences(c, 7, 10)
+			wantCodes(t, c.produceCodes(3), ok, ok, ok)
+
+			if !slices.Equal(stored, want) {
+				t.Errorf("stored %v, want %v", stored, want)
+			}
+		})
+	}
+}
+
+func TestRequestWithoutLaterWaitsForEarlierOnes(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := new(kapi.Server)
+		kapi.Handle(s, func(h *header, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+			if sequenceIn(req) > 0 {
+				return acknowledgeAll(h, req, resp)
+			}
+			return kapi.Later(func(error) error { time.Sleep(time.Second); return kerror.KafkaStorageError.Err() })
+		})
+		c := newPipeClient(t, s)
+
+		postSequences(c, 0, 2)
+
+		wantCodes(t, c.produceCodes(2), kerror.KafkaStorageError, kerror.NotEnoughReplicas)
+	})
+}
+
+func TestFailureInLaterEndsTheConnection(t *testing.T) {
+	for name, fail := range map[string]func() error{
+		"error": func() error { return errors.New("lost") },
+		"panic": func() error { panic("lost") },
+	} {
+		runInBubble(t, name, func(t *testing.T) {
+			var warned []int32
+			s := new(kapi.Server)
+			logged := logOf(s)
+			handleLater(s, func(_ context.Context, sequence int32, earlier error) error {
+				if time.Sleep(time.Second); earlier != nil {
+					warned = append(warned, sequence)
+				}
+				if sequence == 1 {
+					return fail()
+				}
+				return nil
+			})
+			c := newPipeClient(t, s)
+
+			postSequences(c, 0, 4)
+
+			wantCodes(t, c.produceCodes(2), kerror.None, closedCode)
+			if <-c.ended; !slices.Equal(warned, []int32{2, 3}) {
+				t.Errorf("the batches %v got earlier, want 2 and 3", warned)
+			}
+			logged.want(t, "lost")
+		})
+	}
+}
+
+func TestDisconnectCancelsLaterUnlessAcksIs0(t *testing.T) {
+	for name, acks := range map[string][]int16{"1": {1, 1}, "0": {0, 0}, "0 before 1": {0, 1}} {
+		runInBubble(t, name, func(t *testing.T) {
+			s, isCanceled := &kapi.Server{Log: func(error) {}}, false
+			handleLater(s, func(ctx context.Context, sequence int32, _ error) error {
+				if time.Sleep(time.Second); sequence == 0 {
+					isCanceled = ctx.Err() != nil
+				}
+				return ctx.Err()
+			})
+			c := newPipeClient(t, s)
+			for i := range acks {
+				c.post(requestFrameOf(sequencedRequest(acks[i], int32(i), 1), 9))
+			}
+			synctest.Wait()
+
+			c.Close()
+
+			if <-c.ended; isCanceled != (acks[0] != 0) {
+				t.Errorf("the first request is canceled = %v", isCanceled)
+			}
+		})
+	}
+}
+
+func TestShutdownFinishesOverlappingRequests(t *testing.T) {
+	s, flushed := new(kapi.Server), make(chan struct{})
+	started := handleLater(s, func(context.Context, int32, error) error { <-flushed; return nil })
+	wantError(t, s.Start("127.0.0.1:0"), nil)
+	defer s.Close()
+	addr := s.Addr().String()
+	c := &pipeClient{Conn: must(net.Dial("tcp", addr))}
+	defer c.Close()
+	must(c.Write(slices.Concat(sequencedFrame(0), sequencedFrame(1), sequencedFrame(2))))
+	eventually(t, "the requests overlap", func() bool { return started.Load() == 3 })
+	canceled, cancel := context.WithCancel(t.Context())
+	cancel()
+
+	wantError(t, s.Shutdown(canceled), context.Canceled)
+	close(flushed)
+
+	wantCodes(t, c.produceCodes(4), kerror.None, kerror.None, kerror.None, closedCode)
+}
+
+func TestFormsOfLater(t *testing.T) {
+	inner := kapi.Later(func(error) error { return kerror.RebalanceInProgress.Err() })
+	tests := map[string]struct {
+		returned error
+		closes   bool
+	}{
+		"plain":   {inner, false},
+		"wrapped": {fmt.Errorf("heartbeat: %w", inner), false},
+		"nested":  {kapi.Later(func(error) error { return inner }), false},
+		"joined":  {errors.Join(kapi.Later(func(error) error { return nil }), inner), true},
+	}
+	for name, test := range tests {
+		s, resp := &kapi.Server{Lock: new(sync.Mutex)}, kafka.NewHeartbeatResponse()
+		kapi.Handle(s, func(*header, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error { return test.returned })
+
+		err := answerInto(s, kafka.NewHeartbeatRequest(), resp, 0)
+
+		if (err != nil) != test.closes || err == nil && resp.ErrorCode != kerror.RebalanceInProgress {
+			t.Errorf("%s: got %v and %v, want an error = %v", name, resp.ErrorCode, err, test.closes)
+		}
+	}
+}
+
+// A test double stores one batch, and then simulates a crash.
+func TestResponseIsWrittenBeforeNextHandler(t *testing.T) {
+	s := new(kapi.Server)
+	kapi.Handle(s, func(h *header, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+		if sequenceIn(req) == 1 {
+			s.Close()
+		}
+		return acknowledgeAll(h, req, resp)
+	})
+	wantError(t, s.Start("127.0.0.1:0"), nil)
+	defer s.Close()
+	c := &pipeClient{Conn: must(net.Dial("tcp", s.Addr().String()))}
+	defer c.Close()
+
+	must(c.Write(slices.Concat(sequencedFrame(0), sequencedFrame(1))))
+
+	wantCodes(t, c.produceCodes(1), kerror.None)
 }
