@@ -89,7 +89,8 @@ func TestDescribeConfigsV0(t *testing.T) {
 func TestMessageSets(t *testing.T) {
 	var s kapi.Server
 	stored := make(chan []byte, 1)
-	kapi.Handle(&s, func(_ *header, req *history.ProduceRequest, _ *history.ProduceResponse) error {
+	kapi.Handle(&s, func(_ *header, req *history.ProduceRequest, resp *history.ProduceResponse) error {
+		resp.Responses[0].PartitionResponses[0].BaseOffset = 0
 		stored <- req.TopicData[0].PartitionData[0].Records
 		return nil
 	})

@@ -79,7 +79,12 @@ func newNetwork() *network {
 // on registers a handler with every broker.
 func on[Req kapi.Request[Resp], Resp kwire.Message](n *network, f func(node int32, req Req, resp Resp) error) {
 	for i := range n.brokers {
-		kapi.Handle(&n.brokers[i], func(_ *header, req Req, resp Resp) error { return f(int32(i), req, resp) })
+		kapi.Handle(&n.brokers[i], func(h *header, req Req, resp Resp) error {
+			if produced, isProduce := any(resp).(*kafka.ProduceResponse); isProduce {
+				acknowledgeAll(h, nil, produced) // unless f sets a code
+			}
+			return f(int32(i), req, resp)
+		})
 	}
 }
 

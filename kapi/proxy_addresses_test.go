@@ -101,3 +101,20 @@ func TestAddressesContinuePastNullStructAndFirstList(t *testing.T) {
 		t.Errorf("got hosts %q, want %q", hosts, want)
 	}
 }
+
+// A gateway forwards FindCoordinator in its client's version, and gets the response in the current fields.
+func TestAddressesFindsCoordinatorOfOldVersion(t *testing.T) {
+	backend := new(kapi.Server)
+	backend.Coordinate(1)
+	conn := serve(t, backend)
+	conn.Limits = kapi.Versions{kafka.KeyFindCoordinator: {Lowest: 2, Highest: 2}}
+	resp := must(kapi.DoContext(t.Context(), conn, &kafka.FindCoordinatorRequest{CoordinatorKeys: []string{"g"}}))
+
+	for a := range kapi.Addresses(resp) {
+		*a.Host = "gateway"
+	}
+
+	if host := resp.Coordinators[0].Host; host != "gateway" {
+		t.Errorf("the client would bypass the gateway, and connect to %s", host)
+	}
+}
