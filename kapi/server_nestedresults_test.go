@@ -16,7 +16,7 @@ import (
 )
 
 // nestedResults has the path of each list of results whose enclosing result has an error code.
-// It is the table under "Report an error" in docs/server.md.
+// The rules for every request in docs/server-checklist.md name them.
 var nestedResults = map[kafka.Key]string{
 	kafka.KeyDeleteAcls:                "FilterResults.MatchingAcls",
 	kafka.KeyDescribeShareGroupOffsets: "Groups.Topics",
@@ -25,7 +25,7 @@ var nestedResults = map[kafka.Key]string{
 	kafka.KeyOffsetFetch:               "Groups.Topics",
 }
 
-func TestTableOfNestedResultsIsComplete(t *testing.T) {
+func TestListOfNestedResultsIsComplete(t *testing.T) {
 	got := map[kafka.Key]string{}
 	for key := range kapi.Ours() {
 		paths := codePaths(must(kreflect.Of(must(kafka.NewResponse(key)))).Body)
@@ -41,7 +41,7 @@ func TestTableOfNestedResultsIsComplete(t *testing.T) {
 	}
 
 	if diff := cmp.Diff(nestedResults, got); diff != "" {
-		t.Errorf("nested results (-table +schemas):\n%s", diff)
+		t.Errorf("nested results (-list +schemas):\n%s", diff)
 	}
 }
 
