@@ -1,6 +1,6 @@
 package fakebroker_test
 
-// This file tests the advice under "Report an error" in docs/server.md for OffsetFetch.
+// This file tests that consumers notice each way in which a handler can fail OffsetFetch.
 
 import (
 	"context"
@@ -26,9 +26,17 @@ const commit = 4
 // A failure is the way in which a handler fails OffsetFetch.
 type failure func(resp *kafka.OffsetFetchResponse, code kerror.Code) error
 
-var advisedFailures = map[string]failure{
+var failures = map[string]failure{
 	"returned_error": func(_ *kafka.OffsetFetchResponse, code kerror.Code) error {
 		return code.Err()
+	},
+	"top-level_code": func(resp *kafka.OffsetFetchResponse, code kerror.Code) error {
+		resp.ErrorCode = code
+		return nil
+	},
+	"group_with_partitions": func(resp *kafka.OffsetFetchResponse, code kerror.Code) error {
+		resp.Groups[0].ErrorCode = code
+		return nil
 	},
 	"emptied_group": func(resp *kafka.OffsetFetchResponse, code kerror.Code) error {
 		resp.Groups[0].ErrorCode, resp.Groups[0].Topics = code, nil
@@ -48,7 +56,7 @@ var consumers = map[string]consumer{
 }
 
 func TestConsumerResumesAfterFailedOffsetFetch(t *testing.T) {
-	for way, fail := range advisedFailures {
+	for way, fail := range failures {
 		for client, firstOffset := range consumers {
 			t.Run(way+"/"+client, func(t *testing.T) {
 				t.Parallel()
@@ -65,7 +73,7 @@ func TestConsumerResumesAfterFailedOffsetFetch(t *testing.T) {
 }
 
 func TestConsumerReportsRefusedOffsetFetch(t *testing.T) {
-	for way, fail := range advisedFailures {
+	for way, fail := range failures {
 		for client, firstOffset := range consumers {
 			t.Run(way+"/"+client, func(t *testing.T) {
 				t.Parallel()
@@ -78,21 +86,6 @@ func TestConsumerReportsRefusedOffsetFetch(t *testing.T) {
 				}
 			})
 		}
-	}
-}
-
-// The manual gives this as the reason to empty the list.
-func TestSaramaIgnoresCodeOfGroupWithPartitions(t *testing.T) {
-	keepPartitions := func(resp *kafka.OffsetFetchResponse, code kerror.Code) error {
-		resp.Groups[0].ErrorCode = code
-		return nil
-	}
-	ctx, addr := startFailing(t, keepPartitions, kerror.CoordinatorLoadInProgress)
-
-	offset, err := consumers["sarama"](ctx, addr)
-
-	if err != nil || offset != 0 {
-		t.Errorf("the consumer starts from %d with error %v, want the prefilled offset 0", offset, err)
 	}
 }
 
