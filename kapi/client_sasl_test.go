@@ -166,8 +166,8 @@ func FuzzScram(f *testing.F) {
 func TestBearer(t *testing.T) {
 	var got []string
 	var s kapi.Server
-	kapi.Handle(&s, func(*kafka.RequestHeader, *kafka.SaslHandshakeRequest, *kafka.SaslHandshakeResponse) error {
-		return nil
+	kapi.Handle(&s, func(_ *header, req *kafka.SaslHandshakeRequest, resp *kafka.SaslHandshakeResponse) error {
+		return acceptMechanism(0, req, resp)
 	})
 	kapi.Handle(&s, func(_ *header, req *kafka.SaslAuthenticateRequest, resp *kafka.SaslAuthenticateResponse) error {
 		got = append(got, string(req.AuthBytes))
@@ -293,8 +293,10 @@ func TestScramErrors(t *testing.T) {
 func TestLoginErrors(t *testing.T) {
 	var s kapi.Server
 	code, answer := kerror.None, []byte(nil)
-	kapi.Handle(&s, func(_ *header, _ *kafka.SaslHandshakeRequest, resp *kafka.SaslHandshakeResponse) error {
-		resp.ErrorCode = code
+	kapi.Handle(&s, func(_ *header, req *kafka.SaslHandshakeRequest, resp *kafka.SaslHandshakeResponse) error {
+		if resp.ErrorCode = code; code == kerror.None {
+			resp.Mechanisms = []string{req.Mechanism}
+		}
 		return nil
 	})
 	kapi.Handle(&s, func(_ *header, _ *kafka.SaslAuthenticateRequest, resp *kafka.SaslAuthenticateResponse) error {
@@ -573,7 +575,8 @@ func TestStuckRenewalTimesOutAndClosesConn(t *testing.T) {
 
 var plainSASL = kapi.SASL{Mechanism: "PLAIN", User: "u", Password: "p"}
 
-func acceptMechanism(int32, *kafka.SaslHandshakeRequest, *kafka.SaslHandshakeResponse) error {
+func acceptMechanism(_ int32, req *kafka.SaslHandshakeRequest, resp *kafka.SaslHandshakeResponse) error {
+	resp.Mechanisms = []string{req.Mechanism}
 	return nil
 }
 

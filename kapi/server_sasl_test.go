@@ -11,11 +11,14 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// gatedServer offers three mechanisms. It rejects the token "wrong", and repeats any other as its own.
+// gatedServer offers four mechanisms. It rejects the token "wrong", and repeats any other as its own.
 func gatedServer() *kapi.Server {
 	s := &kapi.Server{Log: func(error) {}}
 	kapi.Handle(s, func(_ *header, req *kafka.SaslHandshakeRequest, resp *kafka.SaslHandshakeResponse) error {
-		resp.Mechanisms = []string{"PLAIN", "SCRAM-SHA-256", "OAUTHBEARER"}
+		resp.Mechanisms = []string{"PLAIN", "SCRAM-SHA-256", "OAUTHBEARER", "AWS_MSK_IAM"}
+		if req.Mechanism == "unlisted" {
+			resp.Mechanisms = nil
+		}
 		if req.Mechanism == "rejected" {
 			return kerror.UnsupportedSaslMechanism.Err()
 		}
@@ -35,13 +38,14 @@ func TestServerThatHandlesSASLEnforcesIt(t *testing.T) {
 	type steps = []kwire.Message
 	choose := func(mechanism string) kwire.Message { return &kafka.SaslHandshakeRequest{Mechanism: mechanism} }
 	token := func(text string) kwire.Message { return &kafka.SaslAuthenticateRequest{AuthBytes: []byte(text)} }
-	plain, scram, oauth := choose("PLAIN"), choose("SCRAM-SHA-256"), choose("OAUTHBEARER")
+	plain, scram, oauth, iam := choose("PLAIN"), choose("SCRAM-SHA-256"), choose("OAUTHBEARER"), choose("AWS_MSK_IAM")
 	tests := []struct {
 		name    string
 		steps   steps
 		mayPass bool
 	}{
-		{"PLAIN", steps{kafka.NewApiVersionsRequest(), plain, token("any")}, true},
+		{"PLAIN", steps{kafka.NewApiVersionsRequest(), plain, token("")}, true},
+		{"AWS_MSK_IAM", steps{iam, token(`{"version":"2020_10_22","request-id":"1"}`)}, true},
 		{"SCRAM", steps{scram, token("r=1"), token("v=1")}, true},
 		{"OAUTHBEARER", steps{oauth, token("")}, true},
 		{"reauthentication", steps{plain, token(""), plain, token("")}, true},
@@ -50,6 +54,9 @@ func TestServerThatHandlesSASLEnforcesIt(t *testing.T) {
 		{"no handshake", steps{token("")}, false},
 		{"rejected mechanism", steps{choose("rejected"), token("")}, false},
 		{"mechanism that is not offered", steps{choose("GSSAPI"), token("")}, false},
+		{"no mechanism is offered", steps{choose("unlisted"), token("")}, false},
+		{"challenge of SCRAM under PLAIN", steps{plain, token("r=1")}, false},
+		{"challenge of OAUTHBEARER under AWS_MSK_IAM", steps{iam, token(`{"status":"invalid_token"}`)}, false},
 		{"wrong password", steps{plain, token("wrong")}, false},
 		{"second guess", steps{plain, token("wrong"), plain, token("")}, false},
 		{"half of SCRAM", steps{scram, token("r=1")}, false},
