@@ -182,6 +182,38 @@ func TestDisconnectCancelsLaterUnlessAcksIs0(t *testing.T) {
 	}
 }
 
+func TestDisconnectCancelsLaterWhileTheNextRequestWaits(t *testing.T) {
+	for name, test := range map[string]struct {
+		idleTimeout time.Duration
+		goOn        func(*pipeClient)
+	}{
+		"other API":          {0, func(c *pipeClient) { c.post(requestFrameOf(kafka.NewMetadataRequest(), 9)) }},
+		"too many requests":  {0, func(c *pipeClient) { postSequences(c, 1, 17) }},
+		"beyond IdleTimeout": {time.Second, func(*pipeClient) { time.Sleep(time.Minute) }},
+	} {
+		runInBubble(t, name, func(t *testing.T) {
+			s := &kapi.Server{Log: func(error) {}, IdleTimeout: test.idleTimeout}
+			handleLater(s, func(ctx context.Context, _ int32, _ error) error {
+				select {
+				case <-ctx.Done():
+				case <-time.After(time.Hour):
+				}
+				return ctx.Err()
+			})
+			c := newPipeClient(t, s)
+			postSequences(c, 0, 1)
+			test.goOn(c)
+			synctest.Wait()
+
+			c.Close()
+
+			if !c.hasEnded() {
+				t.Error("the disconnect has not canceled the context")
+			}
+		})
+	}
+}
+
 func TestShutdownFinishesOverlappingRequests(t *testing.T) {
 	s, flushed := new(kapi.Server), make(chan struct{})
 	started := handleLater(s, func(context.Context, int32, error) error { <-flushed; return nil })
