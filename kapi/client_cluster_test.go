@@ -132,6 +132,7 @@ func TestAnyUsesAnotherBroker(t *testing.T) {
 	if _, err := kapi.Ask(t.Context(), c, kafka.NewApiVersionsRequest()); err == nil {
 		t.Error("got a response from a closed broker")
 	}
+	eventually(t, "the client sees the disconnects", func() bool { return c.OpenConnections() == 0 })
 	_, err := c.Any(t.Context())
 	for _, s := range []*kapi.Server{&p.first, &p.second} {
 		if err == nil || !strings.Contains(err.Error(), s.Addr().String()) {

@@ -26,6 +26,9 @@ type race struct {
 // A connectFunc returns a connection to addr, idle or new. It gives up when ctx is canceled.
 type connectFunc = func(ctx context.Context, addr string) (*Conn, error)
 
+// errRaceOver is the cause with which a race cancels its losers, although the call goes on.
+var errRaceOver = errors.New("the race for a connection is over")
+
 // maxStagger is the longest head start. Tests change it.
 var maxStagger = 500 * time.Millisecond
 
@@ -48,7 +51,8 @@ func (r race) run(ctx context.Context, addrs []string) (*Conn, []error) {
 		return conn, []error{err}
 	}
 
-	ctx, endRace := context.WithCancel(ctx)
+	ctx, cancel := context.WithCancelCause(ctx)
+	endRace := func() { cancel(errRaceOver) }
 	defer endRace()
 
 	// runRest is called at most once: on the timer's goroutine, or below if the timer is
