@@ -1,0 +1,168 @@
+// Clientload measures kapi's client beside franz-go: under overload, on a slow link, with canceled
+// calls, and its CPU time. It prints the tables of "Clients" in docs/performance.md.
+//
+//	go run ./clientload [-only overload|link|cancel|cpu] [-base CHECKOUT]
+package main
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"log"
+	"os"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/kgen-go/kgen/interop/clientload/internal/clients"
+)
+
+const ms = time.Millisecond
+
+// A report prints tables.
+type report struct {
+	out           io.Writer
+	span          time.Duration
+	calls, passes int
+	base          string
+}
+
+func main() {
+	r := report{out: os.Stdout}
+	only := flag.String("only", "", "print only this `table`: overload, link, cancel or cpu")
+	flag.DurationVar(&r.span, "span", 3*time.Second, "how long to measure each load, after as long a warmup")
+	flag.IntVar(&r.calls, "calls", 30_000, "the calls in each sample of CPU time")
+	flag.IntVar(&r.passes, "passes", 7, "the samples of CPU time")
+	flag.StringVar(&r.base, "base", "", "also measure the CPU time of kapi in this `checkout` of kgen")
+	flag.Parse()
+
+	tables := map[string]func() error{"overload": r.overload, "link": r.link, "cancel": r.cancel, "cpu": r.cpu}
+	names := []string{"overload", "link", "cancel", "cpu"}
+	if *only != "" {
+		names = []string{*only}
+	}
+	for _, name := range names {
+		if tables[name] == nil {
+			log.Fatalf("unknown table %q", name)
+		}
+		if err := tables[name](); err != nil {
+			log.Fatal(err)
+		}
+	}
+}
+
+func (r report) row(cells ...string) { fmt.Fprintf(r.out, "| %s |\n", strings.Join(cells, " | ")) }
+
+func (r report) header(first string, others ...string) {
+	fmt.Fprintf(r.out, "\n| %s | %s |\n|---|%s\n", first, strings.Join(others, " | "), strings.Repeat("--:|", len(others)))
+}
+
+// compare prints a row with the result of measure for each client. The clients run at the same time,
+// each with a server of its own, because these loads mostly sleep.
+func (r report) compare(title string, b broker, measure func(*setup) string) error {
+	cells, errs := make([]string, len(clients.Names)), make([]error, len(clients.Names))
+	var wg sync.WaitGroup
+	for i, name := range clients.Names {
+		wg.Go(func() {
+			var s *setup
+			if s, errs[i] = b.connect(name); errs[i] == nil {
+				defer s.close()
+				cells[i] = measure(s)
+			}
+		})
+	}
+	wg.Wait()
+
+	r.row(append([]string{title}, cells...)...)
+	return errors.Join(errs...)
+}
+
+func (r report) overload() error {
+	r.header("broker and load", clients.Names...)
+	for _, load := range []struct {
+		title string
+		overload
+	}{
+		{"1 worker, 5 ms, round trip 20 ms", overload{broker: broker{1, 5 * ms, 20 * ms}, limit: 500 * ms}},
+		{"the same, ListOffsets", overload{broker: broker{1, 5 * ms, 20 * ms}, limit: 500 * ms, listOffsets: true}},
+		{"8 workers, 40 ms, loopback", overload{broker: broker{8, 40 * ms, 0}, limit: 500 * ms}},
+		{"4 workers, 20 ms, round trip 150 ms", overload{broker: broker{4, 20 * ms, 150 * ms}, limit: time.Second}},
+	} {
+		for _, end := range []string{"deadlines", "cancellations"} {
+			load.cancels = end == "cancellations"
+			err := r.compare(load.title+"; "+end, load.broker, func(s *setup) string {
+				threefold, tenfold := load.overload, load.overload
+				threefold.multiple, tenfold.multiple = 3, 10
+				return fmt.Sprintf("%.0f%%, %.0f%%", 100*threefold.goodput(s, r.span), 100*tenfold.goodput(s, r.span))
+			})
+			if err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (r report) link() error {
+	r.header("300 callers, round trip 150 ms: calls a second", clients.Names...)
+	measure := func(s *setup) string { return fmt.Sprintf("%.0f", callRate(s, 300, 2*r.span)) }
+	return errors.Join(
+		r.compare("the broker responds at once", broker{rtt: 150 * ms}, measure),
+		r.compare("the broker takes 20 ms for each request", broker{service: 20 * ms, rtt: 150 * ms}, measure))
+}
+
+func (r report) cancel() error {
+	const rtt = 20 * ms
+	r.header("60 calls among 360 others: dials, other calls that fail", clients.Names...)
+	measure := func(cancels bool) func(*setup) string {
+		return func(s *setup) string {
+			dials, failed := amongOthers(s, rtt, cancels)
+			return fmt.Sprintf("%d, %d", dials, failed)
+		}
+	}
+	return errors.Join(
+		r.compare("the 60 finish", broker{rtt: rtt}, measure(false)),
+		r.compare("the 60 are canceled in flight", broker{rtt: rtt}, measure(true)))
+}
+
+func (r report) cpu() error {
+	dir, err := os.MkdirTemp("", "clientload")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(dir)
+
+	program, err := buildCaller(dir, "")
+	if err != nil {
+		return err
+	}
+	var subjects []subject
+	for _, name := range clients.Names {
+		subjects = append(subjects, subject{title: name, program: program, client: name})
+	}
+	if r.base != "" {
+		if program, err = buildCaller(dir, r.base); err != nil {
+			return err
+		}
+		subjects = append(subjects, subject{title: "kapi in -base", program: program, client: "kapi"})
+	}
+
+	var titles []string
+	for _, s := range subjects {
+		titles = append(titles, s.title)
+	}
+	r.header("CPU time for a call on loopback", titles...)
+	for _, callers := range []int{1, 16, 300} {
+		times, err := cpuPerCall(subjects, callers, r.calls, r.passes)
+		if err != nil {
+			return err
+		}
+		cells := []string{fmt.Sprintf("%d at a time", callers)}
+		for _, t := range times {
+			cells = append(cells, fmt.Sprintf("%.1f µs", t.Seconds()*1e6))
+		}
+		r.row(cells...)
+	}
+	return nil
+}
