@@ -218,6 +218,61 @@ func TestCancellationInterruptsBlockedWrite(t *testing.T) {
 	})
 }
 
+// The second call reads its own response, which stalls after the given number of bytes. The rest
+// arrives after that call has left, and must not reach the third.
+func TestCancellationInterruptsPartialResponse(t *testing.T) {
+	for _, arrived := range []int{0, 2, 6} {
+		t.Run(fmt.Sprint(arrived, "bytes"), func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				var s kapi.Server
+				kapi.Handle(&s, func(*header, *kafka.DescribeClusterRequest, *kafka.DescribeClusterResponse) error { return nil })
+				var stall atomic.Bool
+				dials := 0
+				dial := func(context.Context, string) (net.Conn, error) {
+					dials++
+					client, server := net.Pipe()
+					go s.ServeConn(stallingConn{server, &stall, arrived})
+					return client, nil
+				}
+				c := must(kapi.Config{Addrs: []string{"memory:0"}, Dial: dial, MaxConnsPerBroker: 1}.Connect(t.Context()))
+				defer c.Close()
+				ask := func(ctx context.Context, c *kapi.Cluster) error {
+					return errOf(kapi.Ask(ctx, c, kafka.NewDescribeClusterRequest()))
+				}
+				mustCall(t, c, ask)
+				stall.Store(true)
+
+				took := timed(func() { wantError(t, within(stallTime/2, c, ask), context.DeadlineExceeded) })
+
+				if took != stallTime/2 {
+					t.Errorf("the call returned after %v, want %v", took, stallTime/2)
+				}
+				mustCall(t, c, ask)
+				wantAtMost(t, "dials", dials, 1)
+			})
+		})
+	}
+}
+
+const stallTime = 400 * time.Millisecond
+
+// A stallingConn pauses once in a write, when stall is set.
+type stallingConn struct {
+	net.Conn
+	stall *atomic.Bool
+	after int // bytes
+}
+
+func (c stallingConn) Write(b []byte) (int, error) {
+	if !c.stall.Swap(false) {
+		return c.Conn.Write(b)
+	}
+	c.Conn.Write(b[:c.after])
+	time.Sleep(stallTime)
+	n, err := c.Conn.Write(b[c.after:])
+	return c.after + n, err
+}
+
 // Each response names the member of its request. See TestFaults for how to run more seeds.
 func TestPipelinedResponsesReachTheirCallers(t *testing.T) {
 	forEachSeed(t, func(t *testing.T, seed uint64) {
@@ -281,7 +336,7 @@ func TestCallOnClosedSharedConnFailsRoute(t *testing.T) {
 		c := sim.connect("memory:0")
 		conn := must(c.Broker(t.Context(), 0))
 		sim.disconnect(0)
-		synctest.Wait()
+		time.Sleep(time.Second)
 		wantError(t, errOf(kapi.Do(conn, heartbeat)), net.ErrClosed)
 		before := sim.count(kafka.KeyMetadata)
 

@@ -99,7 +99,9 @@ func (r race) isDecided(ctx context.Context, err error) bool {
 
 // connectedFirst returns addrs, starting with one that has an idle connection if possible.
 func (s *session) connectedFirst(addrs []string) []string {
-	i := slices.IndexFunc(addrs, s.hasIdle)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	i := slices.IndexFunc(addrs, func(addr string) bool { return s.pools[addr] != nil && s.pools[addr].newestIdle() != nil })
 	if i <= 0 {
 		return addrs
 	}
