@@ -4,9 +4,11 @@ import (
 	"context"
 	"errors"
 	"net"
+	"sync/atomic"
 	"testing"
 	"time"
 
+	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
 )
 
@@ -38,4 +40,43 @@ func TestConnWithoutDeadlinesIsRefused(t *testing.T) {
 		c.Close()
 	}
 	wantError(t, err, errors.ErrUnsupported)
+}
+
+// A lingeringConn closes like TLS to a host that has stopped reading: the first Close waits.
+type lingeringConn struct {
+	net.Conn
+	closing *atomic.Bool
+	linger  func()
+}
+
+func (c lingeringConn) Close() error {
+	if !c.closing.Swap(true) {
+		c.linger()
+	}
+	return c.Conn.Close()
+}
+
+func TestSlowCloseOfBrokenConnDelaysNoOtherCall(t *testing.T) {
+	var s kapi.Server
+	kapi.Handle(&s, func(*header, *kafka.DescribeClusterRequest, *kafka.DescribeClusterResponse) error { return nil })
+	kapi.Handle(&s, func(*header, *kafka.DescribeAclsRequest, *kafka.DescribeAclsResponse) error { return errHangUp })
+	closing, resume := make(chan struct{}), make(chan struct{})
+	var closed atomic.Bool
+	linger := func() { close(closing); <-resume }
+	dial := dialWrapped(&s, func(nc net.Conn) net.Conn { return lingeringConn{nc, &closed, linger} })
+	c := must(kapi.Config{Addrs: []string{"memory:0"}, Dial: dial}.Connect(t.Context()))
+	defer c.Close()
+	defer close(resume)
+	go kapi.Ask(t.Context(), c, kafka.NewDescribeAclsRequest())
+	<-closing
+
+	result := make(chan error, 1)
+	go func() { result <- errOf(kapi.Ask(t.Context(), c, kafka.NewDescribeClusterRequest())) }()
+
+	select {
+	case err := <-result:
+		wantError(t, err, nil)
+	case <-time.After(10 * time.Second):
+		t.Error("a call waits until another connection is closed")
+	}
 }
