@@ -26,6 +26,9 @@ type race struct {
 // A connectFunc returns a connection to addr, idle or new. It gives up when ctx is canceled.
 type connectFunc = func(ctx context.Context, addr string) (*Conn, error)
 
+// errRaceOver is the cause with which a race cancels its losers, although the call goes on.
+var errRaceOver = errors.New("the race for a connection is over")
+
 // maxStagger is the longest head start. Tests change it.
 var maxStagger = 500 * time.Millisecond
 
@@ -48,7 +51,8 @@ func (r race) run(ctx context.Context, addrs []string) (*Conn, []error) {
 		return conn, []error{err}
 	}
 
-	ctx, endRace := context.WithCancel(ctx)
+	ctx, cancel := context.WithCancelCause(ctx)
+	endRace := func() { cancel(errRaceOver) }
 	defer endRace()
 
 	// runRest is called at most once: on the timer's goroutine, or below if the timer is
@@ -95,7 +99,9 @@ func (r race) isDecided(ctx context.Context, err error) bool {
 
 // connectedFirst returns addrs, starting with one that has an idle connection if possible.
 func (s *session) connectedFirst(addrs []string) []string {
-	i := slices.IndexFunc(addrs, s.hasIdle)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	i := slices.IndexFunc(addrs, func(addr string) bool { return s.pools[addr] != nil && s.pools[addr].newestIdle() != nil })
 	if i <= 0 {
 		return addrs
 	}
