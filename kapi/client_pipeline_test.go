@@ -281,7 +281,7 @@ func TestCallOnClosedSharedConnFailsRoute(t *testing.T) {
 		c := sim.connect("memory:0")
 		conn := must(c.Broker(t.Context(), 0))
 		sim.disconnect(0)
-		synctest.Wait()
+		time.Sleep(time.Second)
 		wantError(t, errOf(kapi.Do(conn, heartbeat)), net.ErrClosed)
 		before := sim.count(kafka.KeyMetadata)
 
