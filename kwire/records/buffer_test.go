@@ -16,10 +16,11 @@ func labeled(label string, n int) []Record {
 	for i := range recs {
 		text := fmt.Appendf(nil, "%s %d;", label, i)
 		recs[i] = Record{
-			Offset:  int64(i),
-			Key:     text,
-			Value:   bytes.Repeat(text, 9),
-			Headers: []Header{{"id", text}, {label, nil}},
+			Offset:    int64(i),
+			Timestamp: 1,
+			Key:       text,
+			Value:     bytes.Repeat(text, 9),
+			Headers:   []Header{{"id", text}, {label, nil}},
 		}
 	}
 	return recs

@@ -10,7 +10,7 @@ import (
 
 // Build shares its memory with other calls. A new Builder does not.
 func TestBuildIsIndependentOfOtherBatches(t *testing.T) {
-	random := Record{Value: noise(1000)}
+	random := Record{Timestamp: 1, Value: noise(1000)}
 	plain, err := Build(nil, random)
 	if err != nil {
 		t.Fatal(err)
@@ -23,9 +23,9 @@ func TestBuildIsIndependentOfOtherBatches(t *testing.T) {
 	}{
 		{"large", 0, slices.Repeat([]Record{random}, 200)},
 		{"smaller", 0, slices.Repeat([]Record{random}, 100)},
-		{"small", 0, []Record{{Key: []byte("k")}}},
+		{"small", 0, []Record{{Timestamp: 1, Key: []byte("k")}}},
 		{"left uncompressed", len(plain), []Record{random}},
-		{"too large to pool", 2 * maxScratch, []Record{{Value: make([]byte, maxScratch+1)}}},
+		{"too large to pool", 2 * maxScratch, []Record{{Timestamp: 1, Value: make([]byte, maxScratch+1)}}},
 	}
 
 	for _, codec := range codecs[1:] {
@@ -63,7 +63,7 @@ func TestBuildConcurrently(t *testing.T) {
 	options := &BuilderOptions{Codec: Snappy}
 	var wg sync.WaitGroup
 	for i := range 8 {
-		rec := Record{Timestamp: int64(i), Value: noise(10_000 + i)}
+		rec := Record{Timestamp: int64(1 + i), Value: noise(10_000 + i)}
 		want := withNewBuilder(t, options, []Record{rec})
 		wg.Add(1)
 		go func() {

@@ -87,7 +87,7 @@ func TestBuilderLimit(t *testing.T) {
 	for _, codec := range []Codec{None, Gzip} {
 		b := newBuilder(t, &BuilderOptions{Codec: codec, MaxBytes: limit})
 		for i := range 5 {
-			if err := b.Append(Record{Value: []byte("abc")}); err != nil {
+			if err := b.Append(Record{Timestamp: 1, Value: []byte("abc")}); err != nil {
 				t.Fatalf("%v: record %d: %v", codec, i, err)
 			}
 		}
@@ -95,7 +95,7 @@ func TestBuilderLimit(t *testing.T) {
 		if b.Size() != limit || b.Len() != 5 {
 			t.Errorf("%v: got size %d with %d records", codec, b.Size(), b.Len())
 		}
-		if err := b.Append(Record{}); err != ErrFull {
+		if err := b.Append(Record{Timestamp: 1}); err != ErrFull {
 			t.Errorf("%v: appending a sixth record: got error %v, want ErrFull", codec, err)
 		}
 
@@ -108,10 +108,10 @@ func TestBuilderLimit(t *testing.T) {
 		}
 
 		b.Reset(nil)
-		if err := b.Append(Record{Value: make([]byte, 44)}); err != ErrTooLarge {
+		if err := b.Append(Record{Timestamp: 1, Value: make([]byte, 44)}); err != ErrTooLarge {
 			t.Errorf("%v: appending a record that is too large: got error %v, want ErrTooLarge", codec, err)
 		}
-		if err := b.Append(Record{Value: make([]byte, 43)}); err != nil {
+		if err := b.Append(Record{Timestamp: 1, Value: make([]byte, 43)}); err != nil {
 			t.Errorf("%v: appending a record that just fits: %v", codec, err)
 		}
 	}
@@ -135,7 +135,7 @@ func TestBuilderLimitAfterCompression(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if err := b.Append(Record{Value: noise}); err != nil {
+			if err := b.Append(Record{Timestamp: 1, Value: noise}); err != nil {
 				t.Fatalf("%v: %v", codec, err)
 			}
 			batch := finish(t, b)[before:]
@@ -156,7 +156,7 @@ func TestBuilderLimitAfterCompression(t *testing.T) {
 func TestBuilderSmallestLimit(t *testing.T) {
 	for limit, want := range map[int]error{1: ErrTooLarge, 67: ErrTooLarge, 68: nil, 0: nil, -1: nil} {
 		b := newBuilder(t, &BuilderOptions{MaxBytes: limit})
-		if err := b.Append(Record{}); err != want { // needs 68 bytes: 61 for the header, 7 for the record
+		if err := b.Append(Record{Timestamp: 1}); err != want { // needs 68 bytes: 61 for the header, 7 for the record
 			t.Errorf("MaxBytes %d: got error %v, want %v", limit, err, want)
 		}
 	}
@@ -171,13 +171,13 @@ func TestBuilderAfterData(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	if err := b.Append(Record{Value: []byte{1}}); err != nil || b.Size() != 61+8 {
+	if err := b.Append(Record{Timestamp: 1, Value: []byte{1}}); err != nil || b.Size() != 61+8 {
 		t.Errorf("first record: got size %d, %v", b.Size(), err)
 	}
-	if err := b.Append(Record{}); err != nil || b.Size() != 61+8+7 {
+	if err := b.Append(Record{Timestamp: 1}); err != nil || b.Size() != 61+8+7 {
 		t.Errorf("second record: got size %d, %v", b.Size(), err)
 	}
-	if err := b.Append(Record{}); err != ErrFull {
+	if err := b.Append(Record{Timestamp: 1}); err != ErrFull {
 		t.Errorf("third record: got error %v, want ErrFull", err)
 	}
 
@@ -192,7 +192,7 @@ func TestBuilderAfterData(t *testing.T) {
 // The timestamps of a batch must not depend on earlier batches. Without a
 // producer, a batch must not have a sequence number.
 func TestBuilderTimestamps(t *testing.T) {
-	b := newBuilder(t, nil)
+	b, offset := newBuilder(t, nil), int64(0)
 	for _, test := range []struct{ timestamps, want []int64 }{
 		{[]int64{50, 70, 60}, []int64{50, 70}},
 		{[]int64{40, 30}, []int64{40, 40}},
@@ -200,7 +200,8 @@ func TestBuilderTimestamps(t *testing.T) {
 		{[]int64{0}, []int64{0, 0}},
 	} {
 		for _, timestamp := range test.timestamps {
-			if err := b.Append(Record{Timestamp: timestamp}); err != nil {
+			offset++
+			if err := b.AppendWithOffset(Record{Offset: offset, Timestamp: timestamp}); err != nil {
 				t.Fatal(err)
 			}
 		}
