@@ -133,6 +133,9 @@ func (m *StreamsGroupMemberMetadataValue) SetDefaults() {
 	}
 }
 
+// LogValue returns m without its secrets, for package slog.
+func (m *StreamsGroupMemberMetadataValue) LogValue() codec.LogValue { return codec.Log(m) }
+
 // GetUserEndpoint returns UserEndpoint, or its defaults if it or m is nil.
 func (m *StreamsGroupMemberMetadataValue) GetUserEndpoint() (s StreamsGroupMemberMetadataValueEndpoint) {
 	if m != nil && m.UserEndpoint != nil {
@@ -196,6 +199,12 @@ func NewStreamsGroupMemberMetadataValueKeyValue() *StreamsGroupMemberMetadataVal
 // SetDefaults sets all fields to their defaults.
 func (m *StreamsGroupMemberMetadataValueKeyValue) SetDefaults() {
 	*m = StreamsGroupMemberMetadataValueKeyValue{}
+}
+
+// Format prints m without its secrets, for package fmt.
+func (m StreamsGroupMemberMetadataValueKeyValue) Format(f codec.FormatState, verb rune) {
+	type fields StreamsGroupMemberMetadataValueKeyValue
+	codec.Format(f, verb, "StreamsGroupMemberMetadataValueKeyValue", fields(m))
 }
 
 // encode appends m to b, and records the first error in e.

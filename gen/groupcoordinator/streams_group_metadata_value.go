@@ -112,6 +112,9 @@ func (m *StreamsGroupMetadataValue) SetDefaults() {
 	}
 }
 
+// LogValue returns m without its secrets, for package slog.
+func (m *StreamsGroupMetadataValue) LogValue() codec.LogValue { return codec.Log(m) }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupMetadataValue) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -154,6 +157,12 @@ func NewStreamsGroupMetadataValueLastAssignmentConfig() *StreamsGroupMetadataVal
 // SetDefaults sets all fields to their defaults.
 func (m *StreamsGroupMetadataValueLastAssignmentConfig) SetDefaults() {
 	*m = StreamsGroupMetadataValueLastAssignmentConfig{}
+}
+
+// Format prints m without its secrets, for package fmt.
+func (m StreamsGroupMetadataValueLastAssignmentConfig) Format(f codec.FormatState, verb rune) {
+	type fields StreamsGroupMetadataValueLastAssignmentConfig
+	codec.Format(f, verb, "StreamsGroupMetadataValueLastAssignmentConfig", fields(m))
 }
 
 // encode appends m to b, and records the first error in e.

@@ -153,6 +153,9 @@ func (*StreamsGroupTopologyValue) Info() kwire.Info { return streamsGroupTopolog
 // SetDefaults sets all fields to their defaults.
 func (m *StreamsGroupTopologyValue) SetDefaults() { *m = StreamsGroupTopologyValue{} }
 
+// LogValue returns m without its secrets, for package slog.
+func (m *StreamsGroupTopologyValue) LogValue() codec.LogValue { return codec.Log(m) }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupTopologyValue) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {
@@ -218,6 +221,12 @@ func NewStreamsGroupTopologyValueTopicConfig() *StreamsGroupTopologyValueTopicCo
 // SetDefaults sets all fields to their defaults.
 func (m *StreamsGroupTopologyValueTopicConfig) SetDefaults() {
 	*m = StreamsGroupTopologyValueTopicConfig{}
+}
+
+// Format prints m without its secrets, for package fmt.
+func (m StreamsGroupTopologyValueTopicConfig) Format(f codec.FormatState, verb rune) {
+	type fields StreamsGroupTopologyValueTopicConfig
+	codec.Format(f, verb, "StreamsGroupTopologyValueTopicConfig", fields(m))
 }
 
 // NewStreamsGroupTopologyValueTopicInfo returns a

@@ -107,6 +107,9 @@ func (*AlterConfigsRequest) Info() kwire.Info { return alterConfigsRequestInfo }
 // SetDefaults sets all fields to their defaults.
 func (m *AlterConfigsRequest) SetDefaults() { *m = AlterConfigsRequest{} }
 
+// LogValue returns m without its secrets, for package slog.
+func (m *AlterConfigsRequest) LogValue() codec.LogValue { return codec.Log(m) }
+
 // FindResource returns the first element of Resources with the given key, or
 // nil if there is none. It uses linear search.
 func (m *AlterConfigsRequest) FindResource(resourceType int8, resourceName string) *AlterConfigsRequestResource {
@@ -188,6 +191,12 @@ func (m *AlterConfigsRequestAlterableConfig) SetDefaults() {
 	*m = AlterConfigsRequestAlterableConfig{
 		Value: kwire.StringOf(""),
 	}
+}
+
+// Format prints m without its secrets, for package fmt.
+func (m AlterConfigsRequestAlterableConfig) Format(f codec.FormatState, verb rune) {
+	type fields AlterConfigsRequestAlterableConfig
+	codec.Format(f, verb, "AlterConfigsRequestAlterableConfig", fields(m))
 }
 
 // alterConfigsRequestSlabs batches the allocations of nested slices. See

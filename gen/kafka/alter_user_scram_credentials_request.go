@@ -106,6 +106,9 @@ func (*AlterUserScramCredentialsRequest) Info() kwire.Info {
 // SetDefaults sets all fields to their defaults.
 func (m *AlterUserScramCredentialsRequest) SetDefaults() { *m = AlterUserScramCredentialsRequest{} }
 
+// LogValue returns m without its secrets, for package slog.
+func (m *AlterUserScramCredentialsRequest) LogValue() codec.LogValue { return codec.Log(m) }
+
 // NewResponse returns the response to this request: an
 // AlterUserScramCredentialsResponse with all fields set to their defaults.
 func (*AlterUserScramCredentialsRequest) NewResponse() *AlterUserScramCredentialsResponse {
@@ -180,6 +183,12 @@ func NewAlterUserScramCredentialsRequestScramCredentialUpsertion() *AlterUserScr
 // SetDefaults sets all fields to their defaults.
 func (m *AlterUserScramCredentialsRequestScramCredentialUpsertion) SetDefaults() {
 	*m = AlterUserScramCredentialsRequestScramCredentialUpsertion{}
+}
+
+// Format prints m without its secrets, for package fmt.
+func (m AlterUserScramCredentialsRequestScramCredentialUpsertion) Format(f codec.FormatState, verb rune) {
+	type fields AlterUserScramCredentialsRequestScramCredentialUpsertion
+	codec.Format(f, verb, "AlterUserScramCredentialsRequestScramCredentialUpsertion", fields(m))
 }
 
 // encode appends m to b, and records the first error in e.

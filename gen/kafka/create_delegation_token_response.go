@@ -104,6 +104,15 @@ func (*CreateDelegationTokenResponse) Info() kwire.Info { return createDelegatio
 // SetDefaults sets all fields to their defaults.
 func (m *CreateDelegationTokenResponse) SetDefaults() { *m = CreateDelegationTokenResponse{} }
 
+// Format prints m without its secrets, for package fmt.
+func (m CreateDelegationTokenResponse) Format(f codec.FormatState, verb rune) {
+	type fields CreateDelegationTokenResponse
+	codec.Format(f, verb, "CreateDelegationTokenResponse", fields(m))
+}
+
+// LogValue returns m without its secrets, for package slog.
+func (m *CreateDelegationTokenResponse) LogValue() codec.LogValue { return codec.Log(m) }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *CreateDelegationTokenResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 1 || version > 3 {

@@ -165,6 +165,9 @@ func (m *CreateTopicsRequest) SetDefaults() {
 	}
 }
 
+// LogValue returns m without its secrets, for package slog.
+func (m *CreateTopicsRequest) LogValue() codec.LogValue { return codec.Log(m) }
+
 // FindTopic returns the first element of Topics with the given key, or nil if
 // there is none. It uses linear search.
 func (m *CreateTopicsRequest) FindTopic(name string) *CreateTopicsRequestCreatableTopic {
@@ -270,6 +273,12 @@ func (m *CreateTopicsRequestCreatableTopicConfig) SetDefaults() {
 	*m = CreateTopicsRequestCreatableTopicConfig{
 		Value: kwire.StringOf(""),
 	}
+}
+
+// Format prints m without its secrets, for package fmt.
+func (m CreateTopicsRequestCreatableTopicConfig) Format(f codec.FormatState, verb rune) {
+	type fields CreateTopicsRequestCreatableTopicConfig
+	codec.Format(f, verb, "CreateTopicsRequestCreatableTopicConfig", fields(m))
 }
 
 // createTopicsRequestSlabs batches the allocations of nested slices. See

@@ -180,6 +180,9 @@ func (*CreateTopicsResponse) Info() kwire.Info { return createTopicsResponseInfo
 // SetDefaults sets all fields to their defaults.
 func (m *CreateTopicsResponse) SetDefaults() { *m = CreateTopicsResponse{} }
 
+// LogValue returns m without its secrets, for package slog.
+func (m *CreateTopicsResponse) LogValue() codec.LogValue { return codec.Log(m) }
+
 // FindTopic returns the first element of Topics with the given key, or nil if
 // there is none. It uses linear search.
 func (m *CreateTopicsResponse) FindTopic(name string) *CreateTopicsResponseCreatableTopicResult {
@@ -260,6 +263,12 @@ func (m *CreateTopicsResponseCreatableTopicConfigs) SetDefaults() {
 		Value:        kwire.StringOf(""),
 		ConfigSource: -1,
 	}
+}
+
+// Format prints m without its secrets, for package fmt.
+func (m CreateTopicsResponseCreatableTopicConfigs) Format(f codec.FormatState, verb rune) {
+	type fields CreateTopicsResponseCreatableTopicConfigs
+	codec.Format(f, verb, "CreateTopicsResponseCreatableTopicConfigs", fields(m))
 }
 
 // createTopicsResponseSlabs batches the allocations of nested slices. See

@@ -189,6 +189,9 @@ func (*DescribeConfigsResponse) Info() kwire.Info { return describeConfigsRespon
 // SetDefaults sets all fields to their defaults.
 func (m *DescribeConfigsResponse) SetDefaults() { *m = DescribeConfigsResponse{} }
 
+// LogValue returns m without its secrets, for package slog.
+func (m *DescribeConfigsResponse) LogValue() codec.LogValue { return codec.Log(m) }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeConfigsResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 1 || version > 4 {
@@ -254,6 +257,12 @@ func (m *DescribeConfigsResponseResourceResult) SetDefaults() {
 	}
 }
 
+// Format prints m without its secrets, for package fmt.
+func (m DescribeConfigsResponseResourceResult) Format(f codec.FormatState, verb rune) {
+	type fields DescribeConfigsResponseResourceResult
+	codec.Format(f, verb, "DescribeConfigsResponseResourceResult", fields(m))
+}
+
 // NewDescribeConfigsResponseSynonym returns a DescribeConfigsResponseSynonym
 // with all fields set to their defaults.
 func NewDescribeConfigsResponseSynonym() *DescribeConfigsResponseSynonym {
@@ -267,6 +276,12 @@ func (m *DescribeConfigsResponseSynonym) SetDefaults() {
 	*m = DescribeConfigsResponseSynonym{
 		Value: kwire.StringOf(""),
 	}
+}
+
+// Format prints m without its secrets, for package fmt.
+func (m DescribeConfigsResponseSynonym) Format(f codec.FormatState, verb rune) {
+	type fields DescribeConfigsResponseSynonym
+	codec.Format(f, verb, "DescribeConfigsResponseSynonym", fields(m))
 }
 
 // describeConfigsResponseSlabs batches the allocations of nested slices. See

@@ -138,6 +138,9 @@ func (*DescribeDelegationTokenResponse) Info() kwire.Info { return describeDeleg
 // SetDefaults sets all fields to their defaults.
 func (m *DescribeDelegationTokenResponse) SetDefaults() { *m = DescribeDelegationTokenResponse{} }
 
+// LogValue returns m without its secrets, for package slog.
+func (m *DescribeDelegationTokenResponse) LogValue() codec.LogValue { return codec.Log(m) }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeDelegationTokenResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 1 || version > 3 {
@@ -195,6 +198,12 @@ func NewDescribeDelegationTokenResponseDescribedDelegationToken() *DescribeDeleg
 // SetDefaults sets all fields to their defaults.
 func (m *DescribeDelegationTokenResponseDescribedDelegationToken) SetDefaults() {
 	*m = DescribeDelegationTokenResponseDescribedDelegationToken{}
+}
+
+// Format prints m without its secrets, for package fmt.
+func (m DescribeDelegationTokenResponseDescribedDelegationToken) Format(f codec.FormatState, verb rune) {
+	type fields DescribeDelegationTokenResponseDescribedDelegationToken
+	codec.Format(f, verb, "DescribeDelegationTokenResponseDescribedDelegationToken", fields(m))
 }
 
 // NewDescribeDelegationTokenResponseDescribedDelegationTokenRenewer returns a

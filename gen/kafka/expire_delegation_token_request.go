@@ -61,6 +61,15 @@ func (*ExpireDelegationTokenRequest) Info() kwire.Info { return expireDelegation
 // SetDefaults sets all fields to their defaults.
 func (m *ExpireDelegationTokenRequest) SetDefaults() { *m = ExpireDelegationTokenRequest{} }
 
+// Format prints m without its secrets, for package fmt.
+func (m ExpireDelegationTokenRequest) Format(f codec.FormatState, verb rune) {
+	type fields ExpireDelegationTokenRequest
+	codec.Format(f, verb, "ExpireDelegationTokenRequest", fields(m))
+}
+
+// LogValue returns m without its secrets, for package slog.
+func (m *ExpireDelegationTokenRequest) LogValue() codec.LogValue { return codec.Log(m) }
+
 // NewResponse returns the response to this request: an
 // ExpireDelegationTokenResponse with all fields set to their defaults.
 func (*ExpireDelegationTokenRequest) NewResponse() *ExpireDelegationTokenResponse {

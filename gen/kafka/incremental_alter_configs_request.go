@@ -113,6 +113,9 @@ func (*IncrementalAlterConfigsRequest) Info() kwire.Info { return incrementalAlt
 // SetDefaults sets all fields to their defaults.
 func (m *IncrementalAlterConfigsRequest) SetDefaults() { *m = IncrementalAlterConfigsRequest{} }
 
+// LogValue returns m without its secrets, for package slog.
+func (m *IncrementalAlterConfigsRequest) LogValue() codec.LogValue { return codec.Log(m) }
+
 // FindResource returns the first element of Resources with the given key, or
 // nil if there is none. It uses linear search.
 func (m *IncrementalAlterConfigsRequest) FindResource(resourceType int8, resourceName string) *IncrementalAlterConfigsRequestAlterConfigsResource {
@@ -200,6 +203,12 @@ func (m *IncrementalAlterConfigsRequestAlterableConfig) SetDefaults() {
 	*m = IncrementalAlterConfigsRequestAlterableConfig{
 		Value: kwire.StringOf(""),
 	}
+}
+
+// Format prints m without its secrets, for package fmt.
+func (m IncrementalAlterConfigsRequestAlterableConfig) Format(f codec.FormatState, verb rune) {
+	type fields IncrementalAlterConfigsRequestAlterableConfig
+	codec.Format(f, verb, "IncrementalAlterConfigsRequestAlterableConfig", fields(m))
 }
 
 // incrementalAlterConfigsRequestSlabs batches the allocations of nested

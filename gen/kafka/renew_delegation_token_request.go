@@ -60,6 +60,15 @@ func (*RenewDelegationTokenRequest) Info() kwire.Info { return renewDelegationTo
 // SetDefaults sets all fields to their defaults.
 func (m *RenewDelegationTokenRequest) SetDefaults() { *m = RenewDelegationTokenRequest{} }
 
+// Format prints m without its secrets, for package fmt.
+func (m RenewDelegationTokenRequest) Format(f codec.FormatState, verb rune) {
+	type fields RenewDelegationTokenRequest
+	codec.Format(f, verb, "RenewDelegationTokenRequest", fields(m))
+}
+
+// LogValue returns m without its secrets, for package slog.
+func (m *RenewDelegationTokenRequest) LogValue() codec.LogValue { return codec.Log(m) }
+
 // NewResponse returns the response to this request: a
 // RenewDelegationTokenResponse with all fields set to their defaults.
 func (*RenewDelegationTokenRequest) NewResponse() *RenewDelegationTokenResponse {

@@ -48,6 +48,15 @@ func (*SaslAuthenticateRequest) Info() kwire.Info { return saslAuthenticateReque
 // SetDefaults sets all fields to their defaults.
 func (m *SaslAuthenticateRequest) SetDefaults() { *m = SaslAuthenticateRequest{} }
 
+// Format prints m without its secrets, for package fmt.
+func (m SaslAuthenticateRequest) Format(f codec.FormatState, verb rune) {
+	type fields SaslAuthenticateRequest
+	codec.Format(f, verb, "SaslAuthenticateRequest", fields(m))
+}
+
+// LogValue returns m without its secrets, for package slog.
+func (m *SaslAuthenticateRequest) LogValue() codec.LogValue { return codec.Log(m) }
+
 // NewResponse returns the response to this request: a SaslAuthenticateResponse
 // with all fields set to their defaults.
 func (*SaslAuthenticateRequest) NewResponse() *SaslAuthenticateResponse {

@@ -81,6 +81,15 @@ func (m *SaslAuthenticateResponse) SetDefaults() {
 	}
 }
 
+// Format prints m without its secrets, for package fmt.
+func (m SaslAuthenticateResponse) Format(f codec.FormatState, verb rune) {
+	type fields SaslAuthenticateResponse
+	codec.Format(f, verb, "SaslAuthenticateResponse", fields(m))
+}
+
+// LogValue returns m without its secrets, for package slog.
+func (m *SaslAuthenticateResponse) LogValue() codec.LogValue { return codec.Log(m) }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *SaslAuthenticateResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 2 {

@@ -511,6 +511,9 @@ func (*StreamsGroupDescribeResponse) Info() kwire.Info { return streamsGroupDesc
 // SetDefaults sets all fields to their defaults.
 func (m *StreamsGroupDescribeResponse) SetDefaults() { *m = StreamsGroupDescribeResponse{} }
 
+// LogValue returns m without its secrets, for package slog.
+func (m *StreamsGroupDescribeResponse) LogValue() codec.LogValue { return codec.Log(m) }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupDescribeResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 1 {
@@ -675,6 +678,12 @@ func NewStreamsGroupDescribeResponseKeyValue() *StreamsGroupDescribeResponseKeyV
 // SetDefaults sets all fields to their defaults.
 func (m *StreamsGroupDescribeResponseKeyValue) SetDefaults() {
 	*m = StreamsGroupDescribeResponseKeyValue{}
+}
+
+// Format prints m without its secrets, for package fmt.
+func (m StreamsGroupDescribeResponseKeyValue) Format(f codec.FormatState, verb rune) {
+	type fields StreamsGroupDescribeResponseKeyValue
+	codec.Format(f, verb, "StreamsGroupDescribeResponseKeyValue", fields(m))
 }
 
 // NewStreamsGroupDescribeResponseTopicInfo returns a

@@ -365,6 +365,9 @@ func (m *StreamsGroupHeartbeatRequest) SetDefaults() {
 	}
 }
 
+// LogValue returns m without its secrets, for package slog.
+func (m *StreamsGroupHeartbeatRequest) LogValue() codec.LogValue { return codec.Log(m) }
+
 // GetTopology returns Topology, or its defaults if it or m is nil.
 func (m *StreamsGroupHeartbeatRequest) GetTopology() (s StreamsGroupHeartbeatRequestTopology) {
 	if m != nil && m.Topology != nil {
@@ -466,6 +469,12 @@ func NewStreamsGroupHeartbeatRequestKeyValue() *StreamsGroupHeartbeatRequestKeyV
 // SetDefaults sets all fields to their defaults.
 func (m *StreamsGroupHeartbeatRequestKeyValue) SetDefaults() {
 	*m = StreamsGroupHeartbeatRequestKeyValue{}
+}
+
+// Format prints m without its secrets, for package fmt.
+func (m StreamsGroupHeartbeatRequestKeyValue) Format(f codec.FormatState, verb rune) {
+	type fields StreamsGroupHeartbeatRequestKeyValue
+	codec.Format(f, verb, "StreamsGroupHeartbeatRequestKeyValue", fields(m))
 }
 
 // NewStreamsGroupHeartbeatRequestTopicInfo returns a

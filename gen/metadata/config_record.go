@@ -66,6 +66,15 @@ func (m *ConfigRecord) SetDefaults() {
 	}
 }
 
+// Format prints m without its secrets, for package fmt.
+func (m ConfigRecord) Format(f codec.FormatState, verb rune) {
+	type fields ConfigRecord
+	codec.Format(f, verb, "ConfigRecord", fields(m))
+}
+
+// LogValue returns m without its secrets, for package slog.
+func (m *ConfigRecord) LogValue() codec.LogValue { return codec.Log(m) }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConfigRecord) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {

@@ -71,6 +71,15 @@ func (*DelegationTokenRecord) Info() kwire.Info { return delegationTokenRecordIn
 // SetDefaults sets all fields to their defaults.
 func (m *DelegationTokenRecord) SetDefaults() { *m = DelegationTokenRecord{} }
 
+// Format prints m without its secrets, for package fmt.
+func (m DelegationTokenRecord) Format(f codec.FormatState, verb rune) {
+	type fields DelegationTokenRecord
+	codec.Format(f, verb, "DelegationTokenRecord", fields(m))
+}
+
+// LogValue returns m without its secrets, for package slog.
+func (m *DelegationTokenRecord) LogValue() codec.LogValue { return codec.Log(m) }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DelegationTokenRecord) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {

@@ -42,6 +42,15 @@ func (*RemoveDelegationTokenRecord) Info() kwire.Info { return removeDelegationT
 // SetDefaults sets all fields to their defaults.
 func (m *RemoveDelegationTokenRecord) SetDefaults() { *m = RemoveDelegationTokenRecord{} }
 
+// Format prints m without its secrets, for package fmt.
+func (m RemoveDelegationTokenRecord) Format(f codec.FormatState, verb rune) {
+	type fields RemoveDelegationTokenRecord
+	codec.Format(f, verb, "RemoveDelegationTokenRecord", fields(m))
+}
+
+// LogValue returns m without its secrets, for package slog.
+func (m *RemoveDelegationTokenRecord) LogValue() codec.LogValue { return codec.Log(m) }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *RemoveDelegationTokenRecord) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {

@@ -69,6 +69,15 @@ func (*UserScramCredentialRecord) Info() kwire.Info { return userScramCredential
 // SetDefaults sets all fields to their defaults.
 func (m *UserScramCredentialRecord) SetDefaults() { *m = UserScramCredentialRecord{} }
 
+// Format prints m without its secrets, for package fmt.
+func (m UserScramCredentialRecord) Format(f codec.FormatState, verb rune) {
+	type fields UserScramCredentialRecord
+	codec.Format(f, verb, "UserScramCredentialRecord", fields(m))
+}
+
+// LogValue returns m without its secrets, for package slog.
+func (m *UserScramCredentialRecord) LogValue() codec.LogValue { return codec.Log(m) }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *UserScramCredentialRecord) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {

@@ -24,7 +24,7 @@ import (
 
 // If this line does not compile, the version of kgen in go.mod does not support
 // this code. Regenerate the package, or require the kgen that generated it.
-const _ = codec.Generation5
+const _ = codec.Generation6
 
 // A Key is an API key, the number that identifies a type of request and its
 // response.
@@ -1983,6 +1983,9 @@ func (*StreamsGroupDescribeResponse) Info() kwire.Info { return streamsGroupDesc
 // SetDefaults sets all fields to their defaults.
 func (m *StreamsGroupDescribeResponse) SetDefaults() { *m = StreamsGroupDescribeResponse{} }
 
+// LogValue returns m without its secrets, for package slog.
+func (m *StreamsGroupDescribeResponse) LogValue() codec.LogValue { return codec.Log(m) }
+
 // Encode returns an error, because this package was generated for the side that
 // only decodes the message.
 func (m *StreamsGroupDescribeResponse) Encode(dst []byte, version int16) ([]byte, error) {
@@ -2143,6 +2146,12 @@ func NewStreamsGroupDescribeResponseKeyValue() *StreamsGroupDescribeResponseKeyV
 // SetDefaults sets all fields to their defaults.
 func (m *StreamsGroupDescribeResponseKeyValue) SetDefaults() {
 	*m = StreamsGroupDescribeResponseKeyValue{}
+}
+
+// Format prints m without its secrets, for package fmt.
+func (m StreamsGroupDescribeResponseKeyValue) Format(f codec.FormatState, verb rune) {
+	type fields StreamsGroupDescribeResponseKeyValue
+	codec.Format(f, verb, "StreamsGroupDescribeResponseKeyValue", fields(m))
 }
 
 // NewStreamsGroupDescribeResponseTopicInfo returns a
