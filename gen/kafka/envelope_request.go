@@ -65,6 +65,15 @@ func (m *EnvelopeRequest) SetDefaults() {
 	}
 }
 
+// Format prints m without its secrets, for package fmt.
+func (m EnvelopeRequest) Format(f codec.FormatState, verb rune) {
+	type fields EnvelopeRequest
+	codec.Format(f, verb, "EnvelopeRequest", fields(m))
+}
+
+// LogValue returns m without its secrets, for package slog.
+func (m *EnvelopeRequest) LogValue() codec.LogValue { return codec.Log(m) }
+
 // NewResponse returns the response to this request: an EnvelopeResponse with
 // all fields set to their defaults.
 func (*EnvelopeRequest) NewResponse() *EnvelopeResponse { return NewEnvelopeResponse() }

@@ -52,6 +52,15 @@ func (*EnvelopeResponse) Info() kwire.Info { return envelopeResponseInfo }
 // SetDefaults sets all fields to their defaults.
 func (m *EnvelopeResponse) SetDefaults() { *m = EnvelopeResponse{} }
 
+// Format prints m without its secrets, for package fmt.
+func (m EnvelopeResponse) Format(f codec.FormatState, verb rune) {
+	type fields EnvelopeResponse
+	codec.Format(f, verb, "EnvelopeResponse", fields(m))
+}
+
+// LogValue returns m without its secrets, for package slog.
+func (m *EnvelopeResponse) LogValue() codec.LogValue { return codec.Log(m) }
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *EnvelopeResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {

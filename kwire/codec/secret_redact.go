@@ -64,6 +64,8 @@ func (r redactor) redactFields(s reflect.Value) {
 		case secret.IsField(field.Name):
 			hideStrings(v)
 			hideBytes(v)
+		case secret.IsEnvelope(field.Name):
+			hideBytes(v)
 		case secret.IsValue(field.Name) && (r.sensitive || configOf(s, hasMark).IsSecret()):
 			hideStrings(v)
 		}

@@ -56,6 +56,10 @@ func IsField(name string) bool {
 	return slices.Contains(fields, name) || containsAny(name, words) || strings.HasSuffix(name, "Token")
 }
 
+// IsEnvelope reports whether a bytes field with this name holds any encoded request or response.
+// A printer that shows all its bytes would show the secrets of that message too.
+func IsEnvelope(name string) bool { return name == "RequestData" || name == "ResponseData" }
+
 // IsValue reports whether a field of strings with this name may hold the value of a configuration.
 func IsValue(name string) bool { return name == "Value" || name == "ConfigValue" }
 
