@@ -12,6 +12,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/kgen-go/kgen/cmd/internal/clitest"
 )
 
 // writeSchema adds the schema of a data message with the given fields to dir.
@@ -22,15 +24,7 @@ func writeSchema(t *testing.T, dir, name, fields string) {
 	writeFile(t, filepath.Join(dir, name+".json"), text)
 }
 
-func writeFile(t *testing.T, path, text string) {
-	t.Helper()
-	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
-		t.Fatal(err)
-	}
-}
+var writeFile = clitest.WriteFile
 
 // readFiles returns the contents of the files in dir by their names.
 func readFiles(t *testing.T, dir string) map[string]string {

@@ -48,3 +48,14 @@ func TestGuideLintsIncompleteVersions(t *testing.T) {
 		})
 	}
 }
+
+func TestLintNamesAnInvisibleCharacter(t *testing.T) {
+	dir := t.TempDir()
+	writeTree(t, dir, map[string]string{"Note.json": "{\ufe0f}"})
+
+	got := outputIn(t, dir, "lint", "Note.json")
+
+	if want := `found '\ufe0f'`; !strings.Contains(got, want) {
+		t.Errorf("got %q, want it to contain %q", got, want)
+	}
+}

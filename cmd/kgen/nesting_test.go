@@ -73,3 +73,10 @@ func TestCommonStructsAreNotRevisited(t *testing.T) {
 		}
 	})
 }
+
+// runHere runs kgen within the test and returns its output and exit code.
+func runHere(args ...string) (stdout, stderr string, code int) {
+	var out, err strings.Builder
+	code = run(args, strings.NewReader(""), &out, &err)
+	return out.String(), err.String(), code
+}

@@ -5,7 +5,7 @@ cd "$(dirname "$0")/../.."
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 
-go run ./cmd/kgen docs -schemas embedded:kafka -out "$tmp/site"
+go run ./cmd/kgen-inspect docs -schemas embedded:kafka -out "$tmp/site"
 # Crop the page to the bytes and fields of the request.
 echo 'header, h2, .facts, .note, .example + .example, .message, .status, .tree span { display: none }' >>"$tmp/site/style.css"
 

@@ -1,4 +1,4 @@
-// Package capture_test checks what kgen decode finds in a capture of a client's
+// Package capture_test checks what kgen-inspect decode finds in a capture of a client's
 // connections. It compares the calls with the client's own count, and the
 // fields with two Wireshark dissectors.
 package capture_test
@@ -40,7 +40,7 @@ func (c *counter) OnBrokerWrite(_ kgo.BrokerMetadata, key int16, _ int, _, _ tim
 
 const topic = "captured"
 
-// kgen decode must find exactly the calls that a client has made, and explain
+// kgen-inspect decode must find exactly the calls that a client has made, and explain
 // all their bytes. The client produces, and consumes in a group, with a fake
 // broker.
 func TestClient(t *testing.T) {
@@ -54,7 +54,7 @@ func TestClient(t *testing.T) {
 	runClient(t, cluster.ListenAddrs(), tap, counted)
 	tap.close()
 
-	stdout, stderr := kgen(t, "decode", "-pcap", tap.path)
+	stdout, stderr := runTool(t, "kgen-inspect", "decode", "-pcap", tap.path)
 	if stderr != "" {
 		t.Errorf("kgen reports problems: %s", stderr)
 	}
@@ -90,7 +90,7 @@ func TestClient(t *testing.T) {
 		}
 	}
 
-	trees, _ := kgen(t, "decode", "-pcap", tap.path, "-v")
+	trees, _ := runTool(t, "kgen-inspect", "decode", "-pcap", tap.path, "-v")
 	for i := range messages {
 		if want := fmt.Sprintf(`value bytes = "message %d" (varint len=`, i); strings.Count(trees, want) != 2 {
 			t.Errorf("message %d occurs %d times, want 2: in a Produce request and a Fetch response",
@@ -147,15 +147,15 @@ func runClient(t *testing.T, brokers []string, tap *tap, counted *counter) {
 	client.Close()
 }
 
-// kgen runs kgen in the main module, which has its dependencies.
-func kgen(t *testing.T, args ...string) (stdout, stderr string) {
+// runTool runs kgen or kgen-inspect in the main module, which has its dependencies.
+func runTool(t *testing.T, name string, args ...string) (stdout, stderr string) {
 	t.Helper()
-	cmd := exec.Command("go", append([]string{"run", "./cmd/kgen"}, args...)...)
+	cmd := exec.Command("go", append([]string{"run", "./cmd/" + name}, args...)...)
 	cmd.Dir = filepath.Join("..", "..")
 	var out, errs bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &errs
 	if err := cmd.Run(); err != nil {
-		t.Errorf("kgen %v: %v", args, err)
+		t.Errorf("%s %v: %v", name, args, err)
 	}
 	return out.String(), errs.String()
 }

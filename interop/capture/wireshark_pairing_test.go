@@ -55,7 +55,7 @@ func TestWiresharkPairsCalls(t *testing.T) {
 	)
 	needTshark(t)
 	dir := filepath.Join(t.TempDir(), "wire")
-	kgen(t, "-out", dir, "-templates", "examples/templates/wireshark", "-templates-only")
+	runTool(t, "kgen", "-out", dir, "-templates", "examples/templates/wireshark", "-templates-only")
 
 	twoCalls := []string{"ApiVersionsRequest v4", "ListGroupsRequest v0", "ApiVersionsResponse v4", "ListGroupsResponse v0"}
 	for name, test := range map[string]struct {

@@ -16,11 +16,11 @@ import (
 )
 
 // BenchmarkThroughput sends Produce requests of 64 KiB to a server that answers
-// each with a few bytes. It compares a direct connection with socat and kgen
-// tap. If taskset is installed, socat and kgen run on one core.
+// each with a few bytes. It compares a direct connection with socat and
+// kgen-inspect tap. If taskset is installed, socat and tap run on one core.
 func BenchmarkThroughput(b *testing.B) {
-	kgen := filepath.Join(b.TempDir(), "kgen")
-	build := exec.Command("go", "build", "-buildvcs=false", "-o", kgen, "./cmd/kgen")
+	inspect := filepath.Join(b.TempDir(), "kgen-inspect")
+	build := exec.Command("go", "build", "-buildvcs=false", "-o", inspect, "./cmd/kgen-inspect")
 	build.Dir = filepath.Join("..", "..")
 	if out, err := build.CombinedOutput(); err != nil {
 		b.Fatalf("%v\n%s", err, out)
@@ -37,9 +37,9 @@ func BenchmarkThroughput(b *testing.B) {
 			return []string{"socat", "-b", "262144",
 				"TCP-LISTEN:" + port + ",fork,reuseaddr,bind=127.0.0.1", "TCP:" + server}
 		}},
-		{"tap", func(listen string) []string { return []string{kgen, "tap", "-listen", listen, "-to", server} }},
+		{"tap", func(listen string) []string { return []string{inspect, "tap", "-listen", listen, "-to", server} }},
 		{"tap-write", func(listen string) []string {
-			return []string{kgen, "tap", "-listen", listen, "-to", server,
+			return []string{inspect, "tap", "-listen", listen, "-to", server,
 				"-write", filepath.Join(b.TempDir(), "all.pcapng")}
 		}},
 	} {

@@ -1,4 +1,4 @@
-// Package kgencmd builds the kgen command for tests.
+// Package kgencmd builds kgen and kgen-inspect for tests.
 package kgencmd
 
 import (
@@ -13,18 +13,23 @@ import (
 const root = "../.."
 
 // Build builds kgen in a temporary directory of its own, and returns the path of the program.
-func Build(t *testing.T) string {
+func Build(t *testing.T) string { return build(t, "kgen") }
+
+// BuildInspect is like [Build] for kgen-inspect.
+func BuildInspect(t *testing.T) string { return build(t, "kgen-inspect") }
+
+func build(t *testing.T, name string) string {
 	t.Helper()
-	path := filepath.Join(t.TempDir(), "kgen")
+	path := filepath.Join(t.TempDir(), name)
 	if runtime.GOOS == "windows" {
 		path += ".exe"
 	}
 
 	// Without -buildvcs=false, the build fails if git refuses to read the checkout.
 	// Linking without symbols is faster.
-	build := exec.Command("go", "-C", root, "build", "-buildvcs=false", "-ldflags=-s -w", "-o", path, "./cmd/kgen")
-	if out, err := build.CombinedOutput(); err != nil {
-		t.Fatalf("building kgen: %v\n%s", err, out)
+	cmd := exec.Command("go", "-C", root, "build", "-buildvcs=false", "-ldflags=-s -w", "-o", path, "./cmd/"+name)
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Fatalf("building %s: %v\n%s", name, err, out)
 	}
 	return path
 }

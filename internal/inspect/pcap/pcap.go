@@ -15,7 +15,7 @@ import (
 // A LinkType identifies a link-layer header, as registered at tcpdump.org.
 type LinkType uint16
 
-// The most common link types. kgen tap writes RawIP.
+// The most common link types. kgen-inspect tap writes RawIP.
 const (
 	Ethernet LinkType = 1
 	RawIP    LinkType = 101

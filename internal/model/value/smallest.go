@@ -1,10 +1,9 @@
 package value
 
 import (
-	"fmt"
+	"encoding/hex"
 
 	"github.com/kgen-go/kgen/internal/model"
-	"github.com/kgen-go/kgen/kwire/records"
 )
 
 // Smallest returns the smallest example of m that contains every field of the
@@ -47,11 +46,13 @@ func smallest(t model.Type, version int16) any {
 	return int64(0)
 }
 
-// emptyBatch returns a record batch without records. It has 61 bytes.
+// emptyBatch returns a record batch without records. It has 61 bytes. They are spelled out,
+// because package records would link the compression libraries into the generator.
 func emptyBatch() []byte {
-	b, err := (&records.Batch{Magic: 2}).AppendTo(nil)
-	if err != nil {
-		panic(fmt.Sprintf("cannot write an empty batch: %v", err)) // does not depend on input
-	}
-	return b
+	batch, _ := hex.DecodeString("0000000000000000" + // base offset
+		"00000031" + // length
+		"00000000" + // leader epoch
+		"02" + // magic
+		"595fb7dd") // checksum of the remaining fields, which are all 0
+	return append(batch, make([]byte, 40)...)
 }

@@ -37,7 +37,7 @@ func TestTroubleshootingQuotesRealMessages(t *testing.T) {
 func productStrings(t *testing.T) string {
 	t.Helper()
 	var literals strings.Builder
-	for _, dir := range []string{"cmd/kgen", "internal/codegen", "internal/gotool", "internal/model", "kapi", "kerror", "kwire"} {
+	for _, dir := range []string{"cmd/kgen", "cmd/kgen-inspect", "cmd/internal", "internal/codegen", "internal/gotool", "internal/model", "kapi", "kerror", "kwire"} {
 		err := filepath.WalkDir(filepath.Join(root, dir), func(path string, _ fs.DirEntry, err error) error {
 			if strings.HasSuffix(path, ".go") && !strings.HasSuffix(path, "_test.go") {
 				literals.WriteString(stringLiterals(readPage(t, path)))

@@ -53,7 +53,7 @@ func captureOfCalls(t *testing.T, calls []sizes) []byte {
 
 // messagePart matches the first line of a tree, a placeholder or the note about an omitted message.
 var messagePart = regexp.MustCompile(
-	`<b>(\w+)</b> <i>message v|data-deferred="(\d+)"|<p>The (\w+) is not shown; kgen decode -pcap -v prints it`)
+	`<b>(\w+)</b> <i>message v|data-deferred="(\d+)"|<p>The (\w+) is not shown; kgen-inspect decode -pcap -v prints it`)
 
 // outline describes the messages of each listed call, as in "Request, deferred Response".
 func outline(t *testing.T, a *markup.Answer) []string {
