@@ -16,8 +16,8 @@ func TestEncodeText(t *testing.T) {
 		{text, "00016700000000\n", ""},
 		{"\ufeff" + text, "00016700000000\n", ""},
 		{inUTF16(text), "00016700000000\n", ""},
-		{inUTF16(text) + "x", "", "kgen-inspect: the text is not valid UTF-16 at byte 56\n"},
-		{"\xff\xfe\x00\xd8", "", "kgen-inspect: the text is not valid UTF-16 at byte 2\n"},
+		// Half of a surrogate pair becomes U+FFFD, as in encoding/json.
+		{strings.Replace(inUTF16(text), "\"\x00g\x00\"", "\"\x00\x00\xd8\"", 1), "0003efbfbd00000000\n", ""},
 		{strings.Replace(text, "g", "\xe9", 1), "", "kgen-inspect: OffsetDeleteRequest v0: line 1: invalid UTF-8 in string\n"},
 	} {
 		var out, err strings.Builder

@@ -11,10 +11,12 @@ import (
 	"path/filepath"
 	"strings"
 
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
+
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model/value"
 	"github.com/kgen-go/kgen/internal/testvector"
-	"github.com/kgen-go/kgen/internal/text/charset"
 	"github.com/kgen-go/kgen/internal/text/printable"
 	"github.com/kgen-go/kgen/schemas"
 )
@@ -28,7 +30,7 @@ func writeNamed(source, path string) error {
 	if err != nil {
 		return err
 	}
-	text, err = charset.UTF8(text)
+	text, _, err = transform.Bytes(unicode.BOMOverride(transform.Nop), text)
 	if err != nil {
 		return fmt.Errorf("%s: %w", source, err)
 	}

@@ -7,9 +7,10 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"github.com/google/go-cmp/cmp"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 
-	"github.com/kgen-go/kgen/internal/text/charset"
+	"github.com/google/go-cmp/cmp"
 )
 
 var fuzzSeeds = []string{
@@ -37,9 +38,7 @@ func FuzzParse(f *testing.F) {
 
 	f.Fuzz(func(t *testing.T, text []byte) {
 		file, diagnostics := Parse("X.json", "X.json", text)
-		if converted, err := charset.UTF8(text); err == nil {
-			text = converted
-		}
+		text, _, _ = transform.Bytes(unicode.BOMOverride(transform.Nop), text)
 
 		offsets := lineOffsets(text)
 		for _, diagnostic := range diagnostics {

@@ -6,7 +6,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/kgen-go/kgen/internal/text/charset"
+	textunicode "golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 // A kind classifies input as text or binary.
@@ -24,16 +25,13 @@ const foreign = '?'
 // asText converts text to ASCII and replaces other characters by foreign. It
 // supports UTF-8, and UTF-16 with a byte order mark, which tools on Windows
 // write.
-func asText(text []byte) (string, kind, error) {
-	if !charset.IsUTF16(text) && bytes.IndexByte(text, 0) >= 0 {
-		return "", binaryData, nil // avoids copying large binary input
+func asText(text []byte) (string, kind) {
+	if start := text[:min(len(text), 4)]; bytes.Equal(toUTF8(start), start) && bytes.IndexByte(text, 0) >= 0 {
+		return "", binaryData // avoids copying large binary input
 	}
-	converted, err := charset.UTF8(text)
-	if err != nil {
-		return "", nonASCIIText, err
-	}
+	converted := toUTF8(text)
 	if !utf8.Valid(converted) {
-		return "", binaryData, nil
+		return "", binaryData
 	}
 
 	converted = escapeGoString(converted)
@@ -62,8 +60,14 @@ func asText(text []byte) (string, kind, error) {
 	if spaces && found == asciiText && strings.ContainsAny(plain, `"'`) {
 		found = nonASCIIText // the space may be one of the bytes
 	}
-	if found == binaryData && charset.IsUTF16(text) {
-		found = nonASCIIText // a byte order mark always means text
+	if found == binaryData && !utf8.Valid(text) {
+		found = nonASCIIText // PowerShell puts control characters in the text column of its dumps
 	}
-	return plain, found, nil
+	return plain, found
+}
+
+// toUTF8 converts text that starts with a byte order mark, and returns a copy of any other.
+func toUTF8(text []byte) []byte {
+	converted, _, _ := transform.Bytes(textunicode.BOMOverride(transform.Nop), text) // it cannot fail
+	return converted
 }

@@ -10,10 +10,12 @@ import (
 	"os"
 	"strings"
 
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
+
 	"github.com/kgen-go/kgen/cmd/internal/base"
 	"github.com/kgen-go/kgen/internal/inspect/datadir"
 	"github.com/kgen-go/kgen/internal/inspect/input"
-	"github.com/kgen-go/kgen/internal/text/charset"
 	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
@@ -51,7 +53,8 @@ func readText(path string, std base.Stdio) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return charset.UTF8(text)
+	text, _, err = transform.Bytes(unicode.BOMOverride(transform.Nop), text)
+	return text, err
 }
 
 func readAll(r io.Reader) ([]byte, error) {
