@@ -20,7 +20,8 @@ type buffer struct {
 	position int64         // of the first byte in data
 	removed  int           // bytes before data that its array may still keep alive
 	starts   []packetStart // of the packets with bytes in data, or empty if they are not tracked
-	last     time.Time     // when the last packet was captured
+	last     time.Time     // when the packet that was added last was captured
+	latest   time.Time     // the latest time of the packets in data; after a retransmission, not that of the last
 }
 
 // A packetStart is the place at which a packet begins in a buffer.
@@ -41,6 +42,9 @@ func (b *buffer) add(packet []byte, at time.Time, track bool) {
 	if track || len(b.starts) > 0 {
 		b.starts = append(b.starts, packetStart{position: b.position + int64(len(b.data)), at: at})
 	}
+	if len(b.data) == 0 || at.After(b.latest) {
+		b.latest = at
+	}
 	b.data = append(b.data, packet...)
 	b.last = at
 }
@@ -50,6 +54,7 @@ func (b *buffer) remove(n int) {
 	b.data = b.data[n:]
 	b.position += int64(n)
 	b.removed += n
+	b.latest = b.last // a frame is removed as soon as it is complete, so the rest is from the last packet
 	if b.removed > max(len(b.data), minCopy) {
 		b.data = bytes.Clone(b.data) // frees the removed bytes
 		b.removed = 0
@@ -63,16 +68,14 @@ func (b *buffer) remove(n int) {
 	}
 }
 
-// capturedAt returns when the byte at the given offset was captured. If its packet is not
-// tracked, it returns the time of the last packet.
-func (b *buffer) capturedAt(offset int) time.Time {
-	switch i, found := b.findStart(offset); {
-	case found:
-		return b.starts[i].at
-	case i > 0:
-		return b.starts[i-1].at
+// completeAt returns when the first n bytes had all been captured, which is the latest time of their packets.
+func (b *buffer) completeAt(n int) time.Time {
+	count, _ := b.findStart(n)
+	if count == 0 { // they are not tracked
+		return b.latest
 	}
-	return b.last
+	byTime := func(p, q packetStart) int { return p.at.Compare(q.at) }
+	return slices.MaxFunc(b.starts[:count], byTime).at
 }
 
 // startsPacket reports whether a tracked packet begins at the given offset.

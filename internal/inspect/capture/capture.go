@@ -23,8 +23,8 @@ import (
 type Call struct {
 	// Client and Server are addresses with ports.
 	Client, Server string
-	// Time is when the last byte of the request was captured, and ResponseTime
-	// when the last byte of the response was. They are zero if the capture has no
+	// Time is when all bytes of the request had been captured, and ResponseTime
+	// when those of the response had. They are zero if the capture has no
 	// times.
 	Time, ResponseTime time.Time
 	CorrelationID      int32
@@ -35,7 +35,7 @@ type Call struct {
 	// it is missing.
 	RequestSize int
 	// PartialResponse is the start of a truncated response, at least up to its correlation ID,
-	// or nil. ResponseTime is then when the last byte of that start was captured.
+	// or nil. ResponseTime is then when that start had been captured.
 	PartialResponse []byte
 	// Message is the schema of the request, or nil if the API or its version is
 	// unknown.

@@ -104,15 +104,15 @@ func (c *conversation) skipInvalidSize(s *side, size int64) {
 	c.discard(s, 1)
 }
 
-// takeFrame removes the complete frame at the start of the buffer of s. at is when its
-// last byte was captured.
+// takeFrame removes the complete frame at the start of the buffer of s. at is when all
+// of it had been captured.
 func (c *conversation) takeFrame(s *side) (frame []byte, at time.Time) {
 	size := frameSize(s.data)
 	frame = s.data[:size:size]
 	if size < len(s.data) {
 		frame = bytes.Clone(frame) // so that the rest of the buffer can be freed
 	}
-	at = s.capturedAt(size - 1)
+	at = s.completeAt(size)
 
 	c.consume(s, size)
 	return frame, at

@@ -96,7 +96,7 @@ func (c *conversation) abandonFrame(s *side, missing int) {
 	// The start of the frame may still show which call it belongs to.
 	switch {
 	case s == c.client && !c.sasl && len(start) >= requestIDEnd:
-		c.addRequest(c.newCall(start), s.last)
+		c.addRequest(c.newCall(start), s.latest)
 	case c.isServer(s):
 		if call := c.attachPartialResponse(start); call != nil {
 			c.report(call, Missing)

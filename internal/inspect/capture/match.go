@@ -110,7 +110,7 @@ func (c *conversation) attachPartialResponse(start []byte) *Call {
 
 	call := c.pending[correlationID(start)]
 	if call != nil {
-		call.PartialResponse, call.ResponseTime = start, c.server().last
+		call.PartialResponse, call.ResponseTime = start, c.server().latest
 	}
 	return call
 }
