@@ -13,7 +13,7 @@ import (
 )
 
 // Tap must forward every call and print those that -only selects, by an API's name or
-// key, until it is interrupted.
+// key, until it is interrupted. It must hide the password in what it prints.
 func TestTap(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("a test cannot interrupt another process")
@@ -25,10 +25,11 @@ func TestTap(t *testing.T) {
 	}
 	defer broker.Close()
 
-	// Heartbeat v0 and FindCoordinator v0, with their responses.
+	// Heartbeat v0, FindCoordinator v0 and SaslAuthenticate v0, with their responses.
 	calls := [][2]string{
 		{"00000016000c0000000000010002" + "6d65" + "000167" + "00000007" + "00016d", "00000006" + "00000001" + "0000"},
 		{"0000000f000a0000000000020002" + "6d65" + "000167", "00000010" + "00000002" + "0000" + "00000001" + "0000" + "00002384"},
+		{sized(request(36, 0, sized(inHex(password)))), sized("00000007" + "0000" + "ffff" + sized(""))},
 	}
 	go func() {
 		conn, err := broker.Accept()
@@ -45,7 +46,7 @@ func TestTap(t *testing.T) {
 		}
 	}()
 
-	cmd := exec.Command("kgen-inspect", "tap", "-listen", "127.0.0.1:0", "-to", broker.Addr().String(), "-only", "12")
+	cmd := exec.Command("kgen-inspect", "tap", "-listen", "127.0.0.1:0", "-to", broker.Addr().String(), "-only", "12,SaslAuthenticate", "-v")
 	var stdout strings.Builder
 	cmd.Stdout = &stdout
 	stderr, err := cmd.StderrPipe()
@@ -85,7 +86,10 @@ func TestTap(t *testing.T) {
 	}
 
 	got := stdout.String()
-	if strings.Count(got, "\n") != 1 || !strings.Contains(got, "#1 Heartbeat v0, 26 bytes, answered after ") {
-		t.Errorf("tap prints %q, want only the Heartbeat call", got)
+	if strings.Contains(got, "FindCoordinator") || !strings.Contains(got, "#1 Heartbeat v0, 26 bytes, answered after ") {
+		t.Errorf("tap prints %q, want Heartbeat but not FindCoordinator", got)
+	}
+	if hasPassword(got) || !strings.Contains(got, "AuthBytes bytes = (redacted)") {
+		t.Errorf("tap prints %q, want the password hidden", got)
 	}
 }

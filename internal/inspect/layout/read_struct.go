@@ -16,6 +16,9 @@ func (r *reader) structure(t *model.Struct) *value.Struct {
 	if r.opts.Values {
 		s = value.New(t)
 	}
+	if r.opts.HideSecrets {
+		defer r.endSecrets(r.beginSecrets(s))
+	}
 
 	for i, f := range t.Fields {
 		if !f.Versions.Contains(r.version) || f.Tagged.Contains(r.version) {

@@ -111,6 +111,8 @@ func (w *jsonWriter) value(v any) error {
 		w.dst = append(w.dst, '"')
 		w.dst = base64.StdEncoding.AppendEncode(w.dst, v)
 		w.dst = append(w.dst, '"')
+	case Redacted:
+		w.dst = append(w.dst, `{"`+redactedKey+`":true}`...)
 	case *Struct:
 		return w.structure(v)
 	case []any:

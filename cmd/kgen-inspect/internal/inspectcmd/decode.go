@@ -57,6 +57,10 @@ With -format json, decode prints messages in Kafka's JSON format, extended with
 unknown tagged fields and record data. "kgen-inspect encode" converts that output back to
 the original bytes. A broker's files print only as text, except with -summary.
 
+In a capture, decode hides passwords, tokens and secret configs, unless you pass
+-show-secrets. JSON has {"redacted":true} in their place, which encode rejects. Any other
+input is printed whole.
+
 The exit code is 1 if any data is malformed, missing or skipped. With -format json, it
 is also 1 for a valid message that "kgen-inspect encode" would write with other bytes, such as
 one that sends a tagged field with its default. It is 2 if decode does not recognize the

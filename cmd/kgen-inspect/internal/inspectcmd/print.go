@@ -19,16 +19,19 @@ const (
 
 // printOptions are the flags that decode and tap share.
 type printOptions struct {
-	format  string
-	verbose bool
-	color   string
-	full    bool
+	format      string
+	verbose     bool
+	color       string
+	full        bool
+	showSecrets bool
 }
 
 // AddFlags adds the flags that mean the same in both commands.
 func (opts *printOptions) AddFlags(flags *flag.FlagSet) {
 	colorFlag(flags, &opts.color)
 	fullFlag(flags, &opts.full)
+	flags.BoolVar(&opts.showSecrets, "show-secrets", false,
+		"print the passwords, tokens and secret configs in captured calls, instead of hiding them")
 }
 
 func colorFlag(flags *flag.FlagSet, when *string) {

@@ -33,8 +33,9 @@ responses, it warns that clients may bypass it.
 Printing never blocks forwarding. If the output falls too far behind, tap skips
 calls and reports the number of bytes skipped; see docs/limits.md.
 
-The output and the capture that -write records can contain passwords and tokens, such
-as those of SASL and of configs, so check them before you share them.
+The output hides passwords, tokens and secret configs, unless you pass -show-secrets.
+The capture that -write records has the exact bytes, secrets included, so only its
+owner can read it. On Windows, it has the permissions of its directory.
 
 	kgen-inspect tap -listen :19092 -to broker:9092
 	kgen-inspect tap -to localhost:9092 -only Fetch,Produce -v
@@ -153,19 +154,28 @@ type captureFile struct {
 	truncate func() error // later calls only repeat the result of the first
 }
 
+// private is the mode of a capture, which may contain passwords.
+const private = 0o600
+
 func openCaptureFile(name string) (*captureFile, error) {
 	path, err := sandbox.Current().Redirect(name)
 	if err != nil {
 		return nil, err
 	}
-	file, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o666)
+	file, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, private)
 	if err != nil {
 		return nil, err
 	}
 
 	truncate := sync.OnceValue(func() error {
-		if info, err := file.Stat(); err == nil && !info.Mode().IsRegular() {
-			return nil // a pipe or a device
+		info, err := file.Stat()
+		if err != nil || !info.Mode().IsRegular() {
+			return err // a pipe or a device needs nothing
+		}
+		if isShared := info.Mode().Perm()&^private != 0; isShared {
+			if err := file.Chmod(private); err != nil {
+				return fmt.Errorf("cannot keep others from reading the capture: %w", err)
+			}
 		}
 		return file.Truncate(0)
 	})

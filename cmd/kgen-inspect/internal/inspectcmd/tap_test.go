@@ -158,3 +158,32 @@ const (
 		"\x00\x01g\x00\x00\x00\x07\x00\x01m" // group, generation and member
 	heartbeatResponseFrame = "\x00\x00\x00\x06\x00\x00\x00\x01\x00\x00"
 )
+
+func TestCaptureIsPrivate(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("Windows has no permission bits")
+	}
+
+	for name, isNew := range map[string]bool{"new": true, "replaced": false} {
+		t.Run(name, func(t *testing.T) {
+			opts, _ := tapOverPreviousCapture(t)
+			if isNew {
+				opts.write += ".new"
+			}
+			ctx, cancel := context.WithCancel(t.Context())
+			cancel()
+
+			if err := opts.forward(ctx, &layout.Catalog{}, &tapPrinter{}, base.Stdio{Err: io.Discard}); err != nil {
+				t.Fatal(err)
+			}
+
+			info, err := os.Stat(opts.write)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if got := info.Mode().Perm(); got != 0o600 {
+				t.Errorf("the capture has mode %o, want 600", got)
+			}
+		})
+	}
+}
