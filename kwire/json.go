@@ -15,7 +15,9 @@ func (s *NullString) UnmarshalJSON(data []byte) error {
 	if bytes.HasPrefix(data, []byte("{")) {
 		type fields NullString // without methods
 		var old fields
-		err := json.Unmarshal(data, &old)
+		d := json.NewDecoder(bytes.NewReader(data))
+		d.DisallowUnknownFields() // or any object would mean null
+		err := d.Decode(&old)
 		if err == nil {
 			*s = NullString(old)
 		}

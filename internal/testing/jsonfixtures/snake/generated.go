@@ -3049,7 +3049,7 @@ func (w *jsonWalker) readScalar(v reflect.Value) error {
 }
 
 // readOldNullString reads {"Value": "a", "Valid": true}, which stored JSON may have
-// for a kwire.NullString. That type's own method would turn any other object into null.
+// for a kwire.NullString. That type's own method also accepts an object that lacks a key.
 func (w *jsonWalker) readOldNullString(v reflect.Value) error {
 	var old struct {
 		Value *string
