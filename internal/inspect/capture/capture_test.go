@@ -101,7 +101,7 @@ func TestCaptures(t *testing.T) {
 			client.send(whole[10:])
 			client.sendAt(-16, whole[10:])
 			server.send(heartbeatResponse(4))
-		}, []string{requestWay + " #4 Heartbeat v0 26, 10 after 4ms"}},
+		}, []string{requestWay + " #4 Heartbeat v0 26, 10 after 3ms"}},
 
 		{"no response", func(n *network) {
 			client, _ := n.connect(4000)
