@@ -146,6 +146,18 @@ func TestMalformedCallsHideSecrets(t *testing.T) {
 	}
 }
 
+// Whoever fills in the secret must know that the other fields do not give the original bytes.
+func TestHidingSecretsKeepsTheWarningAboutOtherBytes(t *testing.T) {
+	oddTrue := strings.TrimSuffix(alterConfigs("ssl.key.password", password), "00") + "02"
+	path, _ := captureOfCall(t, []string{oddTrue})
+
+	_, stderr, code := runHere("decode", "-format", "json", path)
+
+	if code != 1 || !strings.Contains(stderr, "non-canonical encoding") {
+		t.Errorf("decode exits with %d and prints %q, want 1 and a warning", code, stderr)
+	}
+}
+
 func TestHarmlessCallsStayWhole(t *testing.T) {
 	for name, call := range map[string][]string{
 		"known_config":    {alterConfigs("retention.ms", "1000")},

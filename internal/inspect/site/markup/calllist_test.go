@@ -23,14 +23,14 @@ import (
 // sizes are the bytes in the frames of a call.
 type sizes struct{ request, response int }
 
-// captureOfCalls returns a capture of SaslAuthenticate v0 calls whose frames have the given sizes.
+// captureOfCalls returns a capture of SyncGroup v0 calls whose frames have the given sizes.
 func captureOfCalls(t *testing.T, calls []sizes) []byte {
 	t.Helper()
 	var file bytes.Buffer
 	w := pcap.NewWriter(&file)
 	send := func(segment *packet.Segment, size int, start []byte) {
-		token := make([]byte, size-len(start)-8) // the frame and the token each have a length
-		for segment.Data = range slices.Chunk(withLength(append(start, withLength(token)...)), 1<<15) {
+		assignment := make([]byte, size-len(start)-8) // the frame and the assignment each have a length
+		for segment.Data = range slices.Chunk(withLength(append(start, withLength(assignment)...)), 1<<15) {
 			data := packet.Append(nil, *segment)
 			w.Write(pcap.Packet{Link: pcap.RawIP, Time: time.Unix(0, 0), Data: data, Size: len(data)})
 			segment.Seq += uint32(len(segment.Data))
@@ -41,8 +41,9 @@ func captureOfCalls(t *testing.T, calls []sizes) []byte {
 	toBroker, toClient := &packet.Segment{From: client, To: broker}, &packet.Segment{From: broker, To: client}
 	for i, call := range calls {
 		id := binary.BigEndian.AppendUint32(nil, uint32(i))
-		send(toBroker, call.request, slices.Concat(hextest.Bytes(t, "0024 0000"), id, hextest.Bytes(t, "0002 6d65")))
-		send(toClient, call.response, slices.Concat(id, hextest.Bytes(t, "0000 ffff")))
+		oneMember := hextest.Bytes(t, "0000 00000000 0000 00000001 0000") // of an unnamed group
+		send(toBroker, call.request, slices.Concat(hextest.Bytes(t, "000e 0000"), id, hextest.Bytes(t, "0002 6d65"), oneMember))
+		send(toClient, call.response, slices.Concat(id, hextest.Bytes(t, "0000")))
 	}
 
 	if err := w.Flush(); err != nil {
@@ -64,7 +65,7 @@ func outline(t *testing.T, a *markup.Answer) []string {
 		for _, match := range messagePart.FindAllStringSubmatch(html, -1) {
 			switch name, index, omitted := match[1], match[2], match[3]; {
 			case name != "":
-				parts = append(parts, strings.TrimPrefix(name, "SaslAuthenticate"))
+				parts = append(parts, strings.TrimPrefix(name, "SyncGroup"))
 			case omitted != "":
 				parts = append(parts, "omitted "+omitted)
 			default:
@@ -220,5 +221,20 @@ func TestLongTreesDoNotCrowdOutLaterCalls(t *testing.T) {
 	}
 	if want := "<b>Acks</b>"; !strings.Contains(a.Deferred[9](), want) {
 		t.Errorf("the last large request lacks %q", want)
+	}
+}
+
+func TestCallListHidesSecrets(t *testing.T) {
+	saslAuthenticate := withLength(slices.Concat(hextest.Bytes(t, "0024 0000 00000001 0002 6d65"), withLength([]byte("hunter2"))))
+
+	a := markup.Explain(catalog(), &markup.Question{Data: captureOf(t, saslAuthenticate)})
+
+	if !strings.Contains(a.HTML, "(redacted)") {
+		t.Errorf("the page lacks the placeholder; problem %q", a.Problem)
+	}
+	for _, leak := range []string{"hunt", "68756e74", ">68</b>"} { // as text, in the tree and in the grid
+		if strings.Contains(a.HTML, leak) {
+			t.Errorf("the page contains %q", leak)
+		}
 	}
 }
