@@ -37,7 +37,7 @@ func TestAddKgenWhereGitCannotReadTheClone(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			edit, err := (&Module{Dir: clone}).Edit(t.Context())
+			edit, err := (&Module{Dir: clone}).Edit(t.Context(), new(Journal))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -128,7 +128,7 @@ func changesBetween(t *testing.T, before, after map[string]string) []string {
 	}
 
 	write(before)
-	edit, err := m.Edit(t.Context())
+	edit, err := m.Edit(t.Context(), new(Journal))
 	if err != nil {
 		t.Fatal(err)
 	}
