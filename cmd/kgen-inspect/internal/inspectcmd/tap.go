@@ -13,7 +13,6 @@ import (
 
 	"github.com/kgen-go/kgen/cmd/internal/base"
 	"github.com/kgen-go/kgen/cmd/internal/load"
-	"github.com/kgen-go/kgen/internal/gotool/sandbox"
 	"github.com/kgen-go/kgen/internal/inspect/capture"
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/inspect/tap"
@@ -158,11 +157,7 @@ type captureFile struct {
 const private = 0o600
 
 func openCaptureFile(name string) (*captureFile, error) {
-	path, err := sandbox.Current().Redirect(name)
-	if err != nil {
-		return nil, err
-	}
-	file, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, private)
+	file, err := os.OpenFile(name, os.O_RDWR|os.O_CREATE, private)
 	if err != nil {
 		return nil, err
 	}
