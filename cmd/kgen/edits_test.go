@@ -62,7 +62,7 @@ func TestRandomEdits(t *testing.T) {
 }
 
 // checkPredictsGenerate verifies that a check writes nothing, and that its exit code says
-// what go generate then does. It reports whether go generate succeeded.
+// what go generate then does. It reports whether kgen knows the flags and go generate succeeded.
 func checkPredictsGenerate(t *testing.T, repo *randomRepo) bool {
 	before := checksums(t, repo.top)
 	mode := repo.pick("mode", "-check", "-check", "-diff")
@@ -81,11 +81,13 @@ func checkPredictsGenerate(t *testing.T, repo *randomRepo) bool {
 		want = 1
 	}
 
+	// The check may refuse to predict, but only for a reason, and it must never be wrong.
+	mayRefuse := repo.hidesFlags || (repo.directiveRemoved && repo.hasOtherTool)
+	if mayRefuse && got == 2 {
+		return false
+	}
 	if got != want {
 		t.Fatalf("the check exited with %d, want %d\n%s\ngo generate:\n%s", got, want, checkOutput, generateOutput)
-	}
-	if repo.unverifiable != "" && want != 2 && !strings.Contains(checkOutput, repo.unverifiable) {
-		t.Fatalf("the check does not mention %s, which it cannot verify:\n%s", repo.unverifiable, checkOutput)
 	}
 	return code == 0
 }
@@ -100,17 +102,14 @@ func checkNothingIsLost(t *testing.T, repo *randomRepo) {
 			t.Fatalf("kgen %q changed the package (-want +got):\n%s", args, d)
 		}
 	}
-	expectSame("-update", repo.out)
+	expectSame("-update", "-no-scripts", repo.out)
 
-	// New schemas for another package must not reach this one.
-	repo.must("kgen", "-schemas", "private", "-out", "audit")
 	for name := range want {
 		if !repo.directiveRemoved { // also compare with a fresh generation
 			repo.check(os.Remove(filepath.Join(repo.out, name)))
 		}
 	}
 	expectSame("-update", "./...")
-	expectSame("-update", "-schemas", "private", "./...")
 }
 
 // edit makes a random edit to the command, a schema or a generated file.
@@ -136,8 +135,7 @@ func (repo *randomRepo) edit() {
 		{"directive removed", func() {
 			repo.replace(repo.directiveFile, "//go:generate", "// go:generate")
 			repo.must("kgen", "-schemas", "private", "-out", "audit") // so that the pattern matches
-			repo.directiveRemoved = true
-			repo.unverifiable = ""
+			repo.directiveRemoved, repo.hidesFlags = true, false
 		}},
 		{"schema changed", func() { repo.replace(schema, `"string"`, `"int32"`) }},
 		{"schema deleted", func() { repo.check(os.Remove(schema)) }},

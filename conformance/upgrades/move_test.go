@@ -25,10 +25,6 @@ func TestMoveToNewRelease(t *testing.T) {
 	for name, files := range map[string]map[string]string{
 		"in the package":       {"wire/doc.go": "package wire\n\n//go:generate kgen -schemas ../JAR\n"},
 		"in another directory": {"gen.go": "package app\n\n//go:generate kgen -schemas JAR -out wire\n"},
-		"behind a Makefile": {
-			"gen.go":   "package app\n\n//go:generate make gen\n",
-			"Makefile": "gen:\n\tkgen -schemas JAR -out wire\n",
-		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := moduleWithJars(t)

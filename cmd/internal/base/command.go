@@ -237,12 +237,6 @@ type Stdio struct {
 // differences.
 var ErrFound = errors.New("found")
 
-// A ScriptError reports a directive that a check has failed to run. It is printed without escaping, so that
-// colors and progress bars stay readable. A script that runs could write to the terminal anyway.
-type ScriptError struct{ Output string }
-
-func (e *ScriptError) Error() string { return e.Output }
-
 // A UsageError reports an invalid command line.
 type UsageError struct {
 	Command string // the command whose help to point to; empty for the tool's own

@@ -14,7 +14,7 @@ import (
 // Code that puts a path into an error therefore escapes it with [printable.Line], but package os does not.
 func ErrorText(err error) string {
 	text := err.Error()
-	for _, cause := range Causes(err) {
+	for _, cause := range causes(err) {
 		switch cause.(type) {
 		case *fs.PathError, *os.LinkError:
 			text = strings.ReplaceAll(text, cause.Error(), printable.Line(cause.Error()))
@@ -23,17 +23,17 @@ func ErrorText(err error) string {
 	return text
 }
 
-// Causes returns err and all errors that it wraps or joins.
-func Causes(err error) []error {
+// causes returns err and all errors that it wraps or joins.
+func causes(err error) []error {
 	all := []error{err}
 	switch err := err.(type) {
 	case nil:
 		return nil
 	case interface{ Unwrap() error }:
-		all = append(all, Causes(err.Unwrap())...)
+		all = append(all, causes(err.Unwrap())...)
 	case interface{ Unwrap() []error }:
 		for _, inner := range err.Unwrap() {
-			all = append(all, Causes(inner)...)
+			all = append(all, causes(inner)...)
 		}
 	}
 	return all

@@ -29,23 +29,10 @@ func Report(stderr io.Writer, err error) int {
 }
 
 // printError prints each line of err after the tool's name. An error may quote untrusted text,
-// such as a recorded path, so it escapes control characters, except in the output of a script.
+// such as a recorded path, so it escapes control characters.
 func printError(w io.Writer, err error) {
-	fromScript := map[string]bool{}
-	for _, cause := range base.Causes(err) {
-		if script, ok := cause.(*base.ScriptError); ok {
-			for line := range strings.SplitSeq(script.Output, "\n") {
-				fromScript[line] = true
-			}
-		}
-	}
-
 	for line := range strings.Lines(base.ErrorText(err)) {
-		line = strings.TrimSuffix(line, "\n")
-		if !fromScript[line] {
-			line = escapeExceptTabs(strings.TrimSuffix(line, "\r"))
-		}
-		fmt.Fprintf(w, "%s: %s\n", base.Program, line)
+		fmt.Fprintf(w, "%s: %s\n", base.Program, escapeExceptTabs(strings.TrimRight(line, "\r\n")))
 	}
 }
 

@@ -2,7 +2,6 @@
 package clitest
 
 import (
-	"bytes"
 	"errors"
 	"io/fs"
 	"log"
@@ -90,9 +89,6 @@ func Condition(name string) (bool, error) {
 	case "checkout": // false in the module cache, because a module zip omits nested modules
 		_, err := os.Stat(filepath.Join("..", "..", "interop", "go.mod"))
 		return err == nil, nil
-	case "make3": // as on macOS; it lacks the != assignment
-		version, _ := exec.Command("make", "--version").Output() // only GNU make has the flag
-		return bytes.HasPrefix(version, []byte("GNU Make 3.")), nil
 	case "wine": // it satisfies [symlink], because it reports success without creating the link
 		return runtime.GOOS == "windows" && os.Getenv("WINEPREFIX") != "", nil // .ci/windows sets it
 	}
