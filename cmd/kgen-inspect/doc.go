@@ -431,9 +431,9 @@
 // archives and *.jsonc files that it skips. If all its matches are *.jsonc files, kgen
 // reads them all.
 //
-// If a directory or pattern has *.json files, kgen also prints a note for a schema on disk
-// that it skips for ending in .jsonc, .json5, .json.txt or .jsonc.txt. It omits that note if
-// a .json file of the same name is beside the schema.
+// If a directory or pattern on disk has *.json files, kgen looks for schemas with other
+// names, such as Job.jsonc or Job.txt. It names those that it skips in a note, or in an
+// error if they are overlays. It ignores a hidden file, and a file with Job.json beside it.
 //
 // The quotes keep a shell from expanding a pattern or an exclamation mark. Omit the single
 // quotes in a go:generate directive, because go generate passes them on to kgen.
@@ -467,18 +467,19 @@
 // An overlay is a schema that replaces the schema with the same file name. Pass overlays
 // to the -overlay flag, so that a fork need only keep the files that it changes.
 //
-// An overlay replaces the whole file, so it hides later changes to the original. If the
-// original has a higher version, or has a field that the overlay lacks, the commands
-// generate, init, lint and compare print a note on standard error. The note does not affect
-// the exit code, even with lint -strict. Kgen does not notice other changes to the original,
-// such as a new default.
+// An overlay replaces the whole file, so it hides later changes to the original. It is
+// therefore an error if the original has a higher version, or a field that the overlay
+// lacks. Messages and versions that -only and -versions omit do not count. Kgen does not
+// notice other changes to the original, such as a new default.
 //
-// Kgen omits the note in these cases:
+// To omit something on purpose, put a comment above the line that the error names. Each
+// comment allows one field, or all the higher versions:
 //
-//   - You pass -format json or -format sarif.
-//   - You pass package arguments to -check or -diff, without -report.
-//   - The -only flag excludes the message.
-//   - The overlay comes from the -old-overlay flag of compare.
+//	// kgen:allow overlay-behind our brokers do not support TopicId
+//
+// It is also an error if a request and its response have different validVersions; that
+// rule is pair-valid-versions. Both rules are only warnings for compare, and kgen-inspect
+// ignores them.
 //
 // Accepted errors:
 //
@@ -496,7 +497,8 @@
 // it looks like a mistake for a known type, as "topic" or "sourceTopic" does on a string.
 //
 // No level accepts gaps between tag numbers, which kgen encodes correctly but Kafka's
-// generator rejects. To accept them, name the rule tag-contiguous.
+// generator rejects. To accept them, name the rule tag-contiguous. The two rules for
+// overlays must be named too.
 //
 // The errors in Kafka's releases, which the default level accepts, are these:
 //

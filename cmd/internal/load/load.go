@@ -10,7 +10,6 @@ import (
 	"github.com/kgen-go/kgen/cmd/internal/base"
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/model/history"
-	"github.com/kgen-go/kgen/internal/model/overlay"
 	"github.com/kgen-go/kgen/internal/model/schemacheck"
 	"github.com/kgen-go/kgen/internal/schema"
 	"github.com/kgen-go/kgen/internal/schema/schemaio"
@@ -23,6 +22,10 @@ var BuiltIn = schemas.FS()
 
 // SelectWithOnly is the SharedKeyAdvice of the commands whose -only selects schemas.
 const SelectWithOnly = "select one of them with -only"
+
+// LagRules are the rules that a stale overlay violates. Such schemas yield a package that cannot
+// work, but they have a meaning, so the commands that only compare or inspect accept them.
+var LagRules = []string{schemacheck.RuleOverlayBehind, schemacheck.RulePairVersions}
 
 // ReadOptions select the schemas to read, and how strictly.
 type ReadOptions struct {
@@ -37,10 +40,8 @@ type ReadOptions struct {
 	// OnlyOmissions limits the notes to [schemaio.Loaded.Omissions] and [schemaio.Loaded.MisnamedNote].
 	OnlyOmissions bool
 
-	SharedKeyAdvice string // see [schemacheck.Options]
-
-	// OnLag, if set, is called for each overlay that has fallen behind the schema that it replaces.
-	OnLag func(overlay.Lag)
+	SharedKeyAdvice string                    // see [schemacheck.Options]
+	Versions        map[string]model.Versions // likewise
 }
 
 // ReadSet reads the schemas of sources and checks them as one set. It returns the
@@ -91,15 +92,13 @@ func (opts ReadOptions) Read(sources, overlays []schemaio.Source) (Result, error
 	build := schemacheck.Options{
 		Accept:          accept,
 		Only:            opts.Only,
+		Versions:        opts.Versions,
+		Originals:       loaded.Originals,
 		Unparsed:        loaded.Unparsed,
 		Partial:         schema.HasErrors(loaded.Diagnostics),
 		SharedKeyAdvice: opts.SharedKeyAdvice,
 	}
 	checked := schemacheck.BuildSound(loaded.Files, loaded.Diagnostics, build)
-
-	if opts.OnLag != nil {
-		opts.reportLags(loaded.Replacements, checked.Set)
-	}
 	return Result{Result: checked, Files: loaded.Files, Unparsed: loaded.Unparsed}, nil
 }
 

@@ -33,7 +33,8 @@ func packageOf(t *testing.T, schemas ...string) *upgrade.Package {
 		files = append(files, file)
 	}
 
-	set, diagnostics := schemacheck.Build(files, schemacheck.Options{Partial: true})
+	accept := schemacheck.Accept{Rules: []string{schemacheck.RulePairVersions}} // a case may change only one of a pair
+	set, diagnostics := schemacheck.Build(files, schemacheck.Options{Partial: true, Accept: accept})
 	if schema.HasErrors(diagnostics) {
 		t.Fatal(diagnostics)
 	}

@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -25,12 +26,16 @@ func TestDirectoryNamesMisnamedSchema(t *testing.T) {
 		"with a syntax error":     {"s/B.jsonc", `{"validVersions" "0"`, true},
 		"jsonc beside json":       {"s/A.jsonc", aSchema, false},
 		"text beside json":        {"s/A.json.txt", aSchema, false},
-		"backup":                  {"s/B.json.bak", aSchema, false},
-		"backup with a tilde":     {"s/B.jsonc~", aSchema, false},
-		"left by a merge":         {"s/B.json.orig", aSchema, false},
+		"backup":                  {"s/A.json.bak", aSchema, false},
+		"backup with a tilde":     {"s/A.jsonc~", aSchema, false},
+		"left by a merge":         {"s/A.json.orig", aSchema, false},
+		"any extension":           {"s/B.txt", "// A comment.\n/* Another. */" + aSchema, true},
+		"disabled":                {"s/B.json.bak", aSchema, true},
+		"saved by an editor":      {"s/#A.json#", aSchema, false},
+		"Go source":               {"s/b.go", "// {\npackage b\nvar s = `" + aSchema + "`", false},
 		"hidden":                  {"s/.B.jsonc", aSchema, false},
 		"other JSON":              {"s/tsconfig.jsonc", `{"strict": true}`, false},
-		"text that quotes schema": {"s/README.txt", aSchema, false},
+		"text that quotes schema": {"s/README.txt", "Write:\n" + aSchema, false},
 		"directory":               {"s/old.jsonc/B.json", aSchema, false},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -54,8 +59,6 @@ func TestDirectoryNamesMisnamedSchema(t *testing.T) {
 
 func TestMisnamedNoteCoversAllSources(t *testing.T) {
 	files := map[string]string{
-		"base/A.json":  aSchema,
-		"fork/B.jsonc": aSchema, // for the overlay s/B.jsonc to replace
 		"s/A.json":     aSchema,
 		"s/B.jsonc":    aSchema,
 		"s/C.json.txt": aSchema,
@@ -68,27 +71,48 @@ func TestMisnamedNoteCoversAllSources(t *testing.T) {
 	first20 := regexp.MustCompile(".").ReplaceAllString("bcdefghijklmnopqrstu", "many/$0.jsonc, ")
 
 	for name, test := range map[string]struct {
-		sources, overlays []string
-		want              string
+		sources []string
+		want    string
 	}{
-		"overlay":                    {[]string{"base"}, []string{"s"}, skipping("s/B.jsonc, s/C.json.txt")},
-		"both source and overlay":    {[]string{"s"}, []string{"s"}, skipping("s/B.jsonc, s/C.json.txt")},
-		"also named as a source":     {[]string{"s", "s/B.jsonc"}, nil, skipping("s/C.json.txt")},
-		"also named as an overlay":   {[]string{"base", "fork/B.jsonc"}, []string{"s", "s/B.jsonc"}, skipping("s/C.json.txt")},
-		"source in an overlay":       {[]string{"base", "s/B.jsonc"}, []string{"s"}, skipping("s/C.json.txt")},
-		"pattern has a note already": {[]string{"s/*"}, nil, skipping("s/C.json.txt")},
-		"pattern and the file":       {[]string{"s/*", "./s/C.json.txt"}, nil, ""},
-		"pattern does not match it":  {[]string{"s/*.json"}, nil, ""},
-		"long list":                  {[]string{"many"}, nil, skipping(first20 + "...")},
+		"also named as a source":     {[]string{"s", "s/B.jsonc"}, skipping("s/C.json.txt")},
+		"pattern has a note already": {[]string{"s/*"}, skipping("s/C.json.txt")},
+		"pattern and the file":       {[]string{"s/*", "./s/C.json.txt"}, ""},
+		"pattern does not match it":  {[]string{"s/*.json"}, ""},
+		"long list":                  {[]string{"many"}, skipping(first20 + "...")},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got, err := loadAll(t, test.sources...).Overlay(loadAll(t, test.overlays...))
-			if err != nil {
-				t.Fatal(err)
-			}
+			got := loadAll(t, test.sources...)
 
 			if note := got.MisnamedNote(); note != test.want {
 				t.Errorf("MisnamedNote() = %q, want %q", note, test.want)
+			}
+		})
+	}
+}
+
+func TestMisnamedOverlayIsAnError(t *testing.T) {
+	writeFiles(t, map[string]string{
+		"base/A.json":  aSchema,
+		"base/B.jsonc": aSchema,
+		"s/A.json":     aSchema,
+		"s/B.jsonc":    aSchema,
+	})
+
+	for name, test := range map[string]struct {
+		sources, overlays []string
+		fails             bool
+	}{
+		"directory":                {[]string{"base"}, []string{"s"}, true},
+		"pattern":                  {[]string{"base"}, []string{"s/*"}, true},
+		"both source and overlay":  {[]string{"s"}, []string{"s"}, true},
+		"also named as an overlay": {[]string{"base", "base/B.jsonc"}, []string{"s", "s/B.jsonc"}, false},
+		"also named as a source":   {[]string{"base", "s/B.jsonc"}, []string{"s"}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, err := loadAll(t, test.sources...).Overlay(loadAll(t, test.overlays...))
+
+			if (err != nil) != test.fails || (test.fails && !strings.HasPrefix(err.Error(), "overlay s/B.jsonc would be skipped")) {
+				t.Errorf("error = %v, want one about s/B.jsonc: %v", err, test.fails)
 			}
 		})
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"runtime/debug"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -102,6 +103,7 @@ func loadForDecoding(opts load.ReadOptions, std base.Stdio) (*layout.Catalog, er
 func loadSet(opts load.ReadOptions, std base.Stdio) (layout.Set, error) {
 	source := opts.Sources[0]
 	opts.Notes = std.Err
+	opts.Accept = slices.Concat(opts.Accept, load.LagRules)
 	opts.SharedKeyAdvice = "change one of the keys"
 	if len(opts.Overlay) == 0 { // -overlay allows only one set
 		opts.SharedKeyAdvice += ", or list each directory separately in -schemas"
