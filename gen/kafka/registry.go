@@ -1227,7 +1227,7 @@ func NewMessage(name string) kwire.Message {
 // After an error it returns dst unchanged. For a decoded request, use
 // [AppendRequestHeader], which keeps its header.
 func AppendRequest(dst []byte, correlationID int32, clientID string, body kwire.Message, version int16) ([]byte, error) {
-	header, headerVersion, err := requestHeader(correlationID, clientID, body, version)
+	header, headerVersion, err := kgenRequestHeader(correlationID, clientID, body, version)
 	if err != nil {
 		return dst, err
 	}
@@ -1237,14 +1237,14 @@ func AppendRequest(dst []byte, correlationID int32, clientID string, body kwire.
 // RequestBuffers is like [AppendRequest] but does not copy large bytes fields.
 // See [kwire.FrameBuffers].
 func RequestBuffers(v *kwire.Vector, correlationID int32, clientID string, body kwire.Message, version int16) ([][]byte, error) {
-	header, headerVersion, err := requestHeader(correlationID, clientID, body, version)
+	header, headerVersion, err := kgenRequestHeader(correlationID, clientID, body, version)
 	if err != nil {
 		return nil, err
 	}
 	return kwire.FrameBuffers(v, header, headerVersion, body, version)
 }
 
-func requestHeader(correlationID int32, clientID string, body kwire.Message, version int16) (*RequestHeader, int16, error) {
+func kgenRequestHeader(correlationID int32, clientID string, body kwire.Message, version int16) (*RequestHeader, int16, error) {
 	if err := kwire.CheckKind(body, kwire.KindRequest); err != nil {
 		return nil, 0, err
 	}
@@ -1292,7 +1292,7 @@ func DecodeRequestHeader(frame []byte) (*RequestHeader, int, error) {
 		return nil, 0, err
 	}
 	header := new(RequestHeader)
-	n, err := header.DecodePrefix(frame, requestHeaderVersion(key, version), 0)
+	n, err := header.DecodePrefix(frame, kgenRequestHeaderVersion(key, version), 0)
 	return header, n, codec.FrameError(frame, err)
 }
 
@@ -1375,8 +1375,8 @@ func DecodeResponse(frame []byte, body kwire.Message, version int16) (*ResponseH
 	return header, codec.FrameError(frame, body.Decode(frame[n:], version))
 }
 
-func requestHeaderVersion(key, version int16) int16 {
-	if info := requestInfo(key); info != nil {
+func kgenRequestHeaderVersion(key, version int16) int16 {
+	if info := kgenFindRequest(key); info != nil {
 		return info.HeaderVersion(version)
 	}
 	return 1
@@ -1385,14 +1385,14 @@ func requestHeaderVersion(key, version int16) int16 {
 // RequestInfo returns the description of the request with the given API key. If
 // there is no such request, or all its versions were removed, found is false.
 func RequestInfo[K ~int16](key K) (info kwire.Info, found bool) {
-	if info := requestInfo(int16(key)); info != nil {
+	if info := kgenFindRequest(int16(key)); info != nil {
 		return *info, true
 	}
 	return kwire.Info{}, false
 }
 
-// requestInfo is like RequestInfo but returns nil if there is no such request.
-func requestInfo(key int16) *kwire.Info {
+// kgenFindRequest is like RequestInfo but returns nil if there is no such request.
+func kgenFindRequest(key int16) *kwire.Info {
 	switch Key(key) {
 	case KeyAddOffsetsToTxn:
 		return &addOffsetsToTxnRequestInfo
@@ -1584,7 +1584,7 @@ func requestInfo(key int16) *kwire.Info {
 // can have a null client ID or tagged fields. It sets RequestApiKey and
 // RequestApiVersion in the header.
 func AppendRequestHeader(dst []byte, header *RequestHeader, body kwire.Message, version int16) ([]byte, error) {
-	h, headerVersion, err := requestHeader(header.CorrelationId, "", body, version)
+	h, headerVersion, err := kgenRequestHeader(header.CorrelationId, "", body, version)
 	if err != nil {
 		return dst, err
 	}
@@ -1600,7 +1600,7 @@ func DecodeRequestWith(frame []byte, flags kwire.DecodeFlags) (*RequestHeader, k
 		return nil, nil, err
 	}
 	header := new(RequestHeader)
-	n, err := header.DecodePrefix(frame, requestHeaderVersion(key, version), flags)
+	n, err := header.DecodePrefix(frame, kgenRequestHeaderVersion(key, version), flags)
 	if err != nil {
 		return nil, nil, codec.FrameError(frame, err)
 	}

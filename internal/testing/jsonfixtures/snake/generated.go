@@ -108,7 +108,7 @@ func NewMessage(name string) kwire.Message {
 // After an error it returns dst unchanged. For a decoded request, use
 // [AppendRequestHeader], which keeps its header.
 func AppendRequest(dst []byte, correlationID int32, clientID string, body kwire.Message, version int16) ([]byte, error) {
-	header, headerVersion, err := requestHeader(correlationID, clientID, body, version)
+	header, headerVersion, err := kgenRequestHeader(correlationID, clientID, body, version)
 	if err != nil {
 		return dst, err
 	}
@@ -118,14 +118,14 @@ func AppendRequest(dst []byte, correlationID int32, clientID string, body kwire.
 // RequestBuffers is like [AppendRequest] but does not copy large bytes fields.
 // See [kwire.FrameBuffers].
 func RequestBuffers(v *kwire.Vector, correlationID int32, clientID string, body kwire.Message, version int16) ([][]byte, error) {
-	header, headerVersion, err := requestHeader(correlationID, clientID, body, version)
+	header, headerVersion, err := kgenRequestHeader(correlationID, clientID, body, version)
 	if err != nil {
 		return nil, err
 	}
 	return kwire.FrameBuffers(v, header, headerVersion, body, version)
 }
 
-func requestHeader(correlationID int32, clientID string, body kwire.Message, version int16) (*RequestHeader, int16, error) {
+func kgenRequestHeader(correlationID int32, clientID string, body kwire.Message, version int16) (*RequestHeader, int16, error) {
 	if err := kwire.CheckKind(body, kwire.KindRequest); err != nil {
 		return nil, 0, err
 	}
@@ -173,7 +173,7 @@ func DecodeRequestHeader(frame []byte) (*RequestHeader, int, error) {
 		return nil, 0, err
 	}
 	header := new(RequestHeader)
-	n, err := header.DecodePrefix(frame, requestHeaderVersion(key, version), 0)
+	n, err := header.DecodePrefix(frame, kgenRequestHeaderVersion(key, version), 0)
 	return header, n, codec.FrameError(frame, err)
 }
 
@@ -256,8 +256,8 @@ func DecodeResponse(frame []byte, body kwire.Message, version int16) (*ResponseH
 	return header, codec.FrameError(frame, body.Decode(frame[n:], version))
 }
 
-func requestHeaderVersion(key, version int16) int16 {
-	if info := requestInfo(key); info != nil {
+func kgenRequestHeaderVersion(key, version int16) int16 {
+	if info := kgenFindRequest(key); info != nil {
 		return info.HeaderVersion(version)
 	}
 	return 1
@@ -266,14 +266,14 @@ func requestHeaderVersion(key, version int16) int16 {
 // RequestInfo returns the description of the request with the given API key. If
 // there is no such request, or all its versions were removed, found is false.
 func RequestInfo[K ~int16](key K) (info kwire.Info, found bool) {
-	if info := requestInfo(int16(key)); info != nil {
+	if info := kgenFindRequest(int16(key)); info != nil {
 		return *info, true
 	}
 	return kwire.Info{}, false
 }
 
-// requestInfo is like RequestInfo but returns nil if there is no such request.
-func requestInfo(key int16) *kwire.Info {
+// kgenFindRequest is like RequestInfo but returns nil if there is no such request.
+func kgenFindRequest(key int16) *kwire.Info {
 	switch Key(key) {
 	case KeyFetch:
 		return &fetchRequestInfo
@@ -285,7 +285,7 @@ func requestInfo(key int16) *kwire.Info {
 // can have a null client ID or tagged fields. It sets RequestApiKey and
 // RequestApiVersion in the header.
 func AppendRequestHeader(dst []byte, header *RequestHeader, body kwire.Message, version int16) ([]byte, error) {
-	h, headerVersion, err := requestHeader(header.CorrelationId, "", body, version)
+	h, headerVersion, err := kgenRequestHeader(header.CorrelationId, "", body, version)
 	if err != nil {
 		return dst, err
 	}
@@ -301,7 +301,7 @@ func DecodeRequestWith(frame []byte, flags kwire.DecodeFlags) (*RequestHeader, k
 		return nil, nil, err
 	}
 	header := new(RequestHeader)
-	n, err := header.DecodePrefix(frame, requestHeaderVersion(key, version), flags)
+	n, err := header.DecodePrefix(frame, kgenRequestHeaderVersion(key, version), flags)
 	if err != nil {
 		return nil, nil, codec.FrameError(frame, err)
 	}
@@ -536,7 +536,7 @@ func NewBatchJob() *BatchJob {
 func (m *BatchJob) SetDefaults() {
 	*m = BatchJob{
 		Retries: 3,
-		Owner:   NewBatchOwner(),
+		Owner:   codec.WithDefaults(new(BatchOwner)),
 	}
 }
 
@@ -2845,11 +2845,11 @@ func (*StreamsGroupDescribeResponse) SchemaFacts() string {
 		"; Processor TopologyDescriptionNode 1+"
 }
 
-// readJSON replaces the struct that m points to with the object in data.
+// kgenReadJSON replaces the struct that m points to with the object in data.
 // An error starts with the path of the wrong value. For {"topics": [{"title": "a"}]}, it could be:
 //
 //	MetadataRequest.topics[0]: unknown key "title"
-func readJSON(m any, data []byte, lenient bool) error {
+func kgenReadJSON(m any, data []byte, lenient bool) error {
 	v := reflect.ValueOf(m).Elem()
 	if !v.IsValid() {
 		return fmt.Errorf("cannot unmarshal JSON into a nil %T", m)
@@ -2945,12 +2945,12 @@ func (w *jsonWalker) readStruct(v reflect.Value) error {
 		return errors.New("want an object")
 	}
 
-	fields := jsonFields(v.Type())
+	fields := kgenJSONFields(v.Type())
 	seen := make([]bool, v.NumField())
 	parent := len(w.path)
 	for !w.in.consume('}') {
 		key := w.in.key()
-		i, isKnown := fields[foldJSONKey(key)]
+		i, isKnown := fields[kgenFoldJSONKey(key)]
 		switch {
 		case !isKnown && w.lenient:
 			w.in.value()
@@ -3046,7 +3046,7 @@ func (w *jsonWalker) readOldNullString(v reflect.Value) error {
 		Value *string
 		Valid *bool
 	}
-	err := readJSON(&old, w.in.value(), false)
+	err := kgenReadJSON(&old, w.in.value(), false)
 	if err != nil || old.Value == nil || old.Valid == nil {
 		return errors.New("want a string or null")
 	}
@@ -3149,8 +3149,8 @@ func (c *jsonCursor) countElements() int {
 // jsonFieldsByType caches the indexes of fields: a map[string]int for each reflect.Type.
 var jsonFieldsByType sync.Map
 
-// jsonFields returns the indexes of the fields of a struct, by their folded keys.
-func jsonFields(t reflect.Type) map[string]int {
+// kgenJSONFields returns the indexes of the fields of a struct, by their folded keys.
+func kgenJSONFields(t reflect.Type) map[string]int {
 	if fields, found := jsonFieldsByType.Load(t); found {
 		return fields.(map[string]int)
 	}
@@ -3168,16 +3168,16 @@ func jsonFields(t reflect.Type) map[string]int {
 		if key == "" {
 			key = field.Name
 		}
-		fields[foldJSONKey(key)] = i
+		fields[kgenFoldJSONKey(key)] = i
 	}
 
 	jsonFieldsByType.Store(t, fields)
 	return fields
 }
 
-// foldJSONKey returns "groupid" for GroupId, groupId and group_id. Unlike [strings.ToLower],
+// kgenFoldJSONKey returns "groupid" for GroupId, groupId and group_id. Unlike [strings.ToLower],
 // it maps no other character, such as the Kelvin sign, to an ASCII letter.
-func foldJSONKey(key string) string {
+func kgenFoldJSONKey(key string) string {
 	folded := make([]byte, 0, 64) // on the stack
 	for _, b := range []byte(key) {
 		if 'A' <= b && b <= 'Z' {
@@ -3191,225 +3191,229 @@ func foldJSONKey(key string) string {
 }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
-func (m *Batch) UnmarshalJSON(data []byte) error { return readJSON(m, data, false) }
+func (m *Batch) UnmarshalJSON(data []byte) error { return kgenReadJSON(m, data, false) }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
-func (m *Batch) UnmarshalJSONLenient(data []byte) error { return readJSON(m, data, true) }
+func (m *Batch) UnmarshalJSONLenient(data []byte) error { return kgenReadJSON(m, data, true) }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
-func (m *BatchQuota) UnmarshalJSON(data []byte) error { return readJSON(m, data, false) }
+func (m *BatchQuota) UnmarshalJSON(data []byte) error { return kgenReadJSON(m, data, false) }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
-func (m *BatchQuota) UnmarshalJSONLenient(data []byte) error { return readJSON(m, data, true) }
+func (m *BatchQuota) UnmarshalJSONLenient(data []byte) error { return kgenReadJSON(m, data, true) }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
-func (m *BatchJob) UnmarshalJSON(data []byte) error { return readJSON(m, data, false) }
+func (m *BatchJob) UnmarshalJSON(data []byte) error { return kgenReadJSON(m, data, false) }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
-func (m *BatchJob) UnmarshalJSONLenient(data []byte) error { return readJSON(m, data, true) }
+func (m *BatchJob) UnmarshalJSONLenient(data []byte) error { return kgenReadJSON(m, data, true) }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
-func (m *BatchOwner) UnmarshalJSON(data []byte) error { return readJSON(m, data, false) }
+func (m *BatchOwner) UnmarshalJSON(data []byte) error { return kgenReadJSON(m, data, false) }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
-func (m *BatchOwner) UnmarshalJSONLenient(data []byte) error { return readJSON(m, data, true) }
+func (m *BatchOwner) UnmarshalJSONLenient(data []byte) error { return kgenReadJSON(m, data, true) }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
-func (m *FetchRequest) UnmarshalJSON(data []byte) error { return readJSON(m, data, false) }
+func (m *FetchRequest) UnmarshalJSON(data []byte) error { return kgenReadJSON(m, data, false) }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
-func (m *FetchRequest) UnmarshalJSONLenient(data []byte) error { return readJSON(m, data, true) }
+func (m *FetchRequest) UnmarshalJSONLenient(data []byte) error { return kgenReadJSON(m, data, true) }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
-func (m *FetchRequestReplicaState) UnmarshalJSON(data []byte) error { return readJSON(m, data, false) }
+func (m *FetchRequestReplicaState) UnmarshalJSON(data []byte) error {
+	return kgenReadJSON(m, data, false)
+}
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
 func (m *FetchRequestReplicaState) UnmarshalJSONLenient(data []byte) error {
-	return readJSON(m, data, true)
+	return kgenReadJSON(m, data, true)
 }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
-func (m *FetchRequestTopic) UnmarshalJSON(data []byte) error { return readJSON(m, data, false) }
+func (m *FetchRequestTopic) UnmarshalJSON(data []byte) error { return kgenReadJSON(m, data, false) }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
-func (m *FetchRequestTopic) UnmarshalJSONLenient(data []byte) error { return readJSON(m, data, true) }
+func (m *FetchRequestTopic) UnmarshalJSONLenient(data []byte) error {
+	return kgenReadJSON(m, data, true)
+}
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
-func (m *FetchRequestPartition) UnmarshalJSON(data []byte) error { return readJSON(m, data, false) }
+func (m *FetchRequestPartition) UnmarshalJSON(data []byte) error { return kgenReadJSON(m, data, false) }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
 func (m *FetchRequestPartition) UnmarshalJSONLenient(data []byte) error {
-	return readJSON(m, data, true)
+	return kgenReadJSON(m, data, true)
 }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
 func (m *FetchRequestForgottenTopic) UnmarshalJSON(data []byte) error {
-	return readJSON(m, data, false)
+	return kgenReadJSON(m, data, false)
 }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
 func (m *FetchRequestForgottenTopic) UnmarshalJSONLenient(data []byte) error {
-	return readJSON(m, data, true)
+	return kgenReadJSON(m, data, true)
 }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
-func (m *RequestHeader) UnmarshalJSON(data []byte) error { return readJSON(m, data, false) }
+func (m *RequestHeader) UnmarshalJSON(data []byte) error { return kgenReadJSON(m, data, false) }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
-func (m *RequestHeader) UnmarshalJSONLenient(data []byte) error { return readJSON(m, data, true) }
+func (m *RequestHeader) UnmarshalJSONLenient(data []byte) error { return kgenReadJSON(m, data, true) }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
-func (m *ResponseHeader) UnmarshalJSON(data []byte) error { return readJSON(m, data, false) }
+func (m *ResponseHeader) UnmarshalJSON(data []byte) error { return kgenReadJSON(m, data, false) }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
-func (m *ResponseHeader) UnmarshalJSONLenient(data []byte) error { return readJSON(m, data, true) }
+func (m *ResponseHeader) UnmarshalJSONLenient(data []byte) error { return kgenReadJSON(m, data, true) }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
 func (m *StreamsGroupDescribeResponse) UnmarshalJSON(data []byte) error {
-	return readJSON(m, data, false)
+	return kgenReadJSON(m, data, false)
 }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
 func (m *StreamsGroupDescribeResponse) UnmarshalJSONLenient(data []byte) error {
-	return readJSON(m, data, true)
+	return kgenReadJSON(m, data, true)
 }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
 func (m *StreamsGroupDescribeResponseDescribedGroup) UnmarshalJSON(data []byte) error {
-	return readJSON(m, data, false)
+	return kgenReadJSON(m, data, false)
 }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
 func (m *StreamsGroupDescribeResponseDescribedGroup) UnmarshalJSONLenient(data []byte) error {
-	return readJSON(m, data, true)
+	return kgenReadJSON(m, data, true)
 }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
 func (m *StreamsGroupDescribeResponseTopology) UnmarshalJSON(data []byte) error {
-	return readJSON(m, data, false)
+	return kgenReadJSON(m, data, false)
 }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
 func (m *StreamsGroupDescribeResponseTopology) UnmarshalJSONLenient(data []byte) error {
-	return readJSON(m, data, true)
+	return kgenReadJSON(m, data, true)
 }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
 func (m *StreamsGroupDescribeResponseSubtopology) UnmarshalJSON(data []byte) error {
-	return readJSON(m, data, false)
+	return kgenReadJSON(m, data, false)
 }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
 func (m *StreamsGroupDescribeResponseSubtopology) UnmarshalJSONLenient(data []byte) error {
-	return readJSON(m, data, true)
+	return kgenReadJSON(m, data, true)
 }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
 func (m *StreamsGroupDescribeResponseMember) UnmarshalJSON(data []byte) error {
-	return readJSON(m, data, false)
+	return kgenReadJSON(m, data, false)
 }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
 func (m *StreamsGroupDescribeResponseMember) UnmarshalJSONLenient(data []byte) error {
-	return readJSON(m, data, true)
+	return kgenReadJSON(m, data, true)
 }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
 func (m *StreamsGroupDescribeResponseEndpoint) UnmarshalJSON(data []byte) error {
-	return readJSON(m, data, false)
+	return kgenReadJSON(m, data, false)
 }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
 func (m *StreamsGroupDescribeResponseEndpoint) UnmarshalJSONLenient(data []byte) error {
-	return readJSON(m, data, true)
+	return kgenReadJSON(m, data, true)
 }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
 func (m *StreamsGroupDescribeResponseTaskOffset) UnmarshalJSON(data []byte) error {
-	return readJSON(m, data, false)
+	return kgenReadJSON(m, data, false)
 }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
 func (m *StreamsGroupDescribeResponseTaskOffset) UnmarshalJSONLenient(data []byte) error {
-	return readJSON(m, data, true)
+	return kgenReadJSON(m, data, true)
 }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
 func (m *StreamsGroupDescribeResponseAssignment) UnmarshalJSON(data []byte) error {
-	return readJSON(m, data, false)
+	return kgenReadJSON(m, data, false)
 }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
 func (m *StreamsGroupDescribeResponseAssignment) UnmarshalJSONLenient(data []byte) error {
-	return readJSON(m, data, true)
+	return kgenReadJSON(m, data, true)
 }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
 func (m *StreamsGroupDescribeResponseTaskIds) UnmarshalJSON(data []byte) error {
-	return readJSON(m, data, false)
+	return kgenReadJSON(m, data, false)
 }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
 func (m *StreamsGroupDescribeResponseTaskIds) UnmarshalJSONLenient(data []byte) error {
-	return readJSON(m, data, true)
+	return kgenReadJSON(m, data, true)
 }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
 func (m *StreamsGroupDescribeResponseKeyValue) UnmarshalJSON(data []byte) error {
-	return readJSON(m, data, false)
+	return kgenReadJSON(m, data, false)
 }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
 func (m *StreamsGroupDescribeResponseKeyValue) UnmarshalJSONLenient(data []byte) error {
-	return readJSON(m, data, true)
+	return kgenReadJSON(m, data, true)
 }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
 func (m *StreamsGroupDescribeResponseTopicInfo) UnmarshalJSON(data []byte) error {
-	return readJSON(m, data, false)
+	return kgenReadJSON(m, data, false)
 }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
 func (m *StreamsGroupDescribeResponseTopicInfo) UnmarshalJSONLenient(data []byte) error {
-	return readJSON(m, data, true)
+	return kgenReadJSON(m, data, true)
 }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
 func (m *StreamsGroupDescribeResponseTopologyDescription) UnmarshalJSON(data []byte) error {
-	return readJSON(m, data, false)
+	return kgenReadJSON(m, data, false)
 }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
 func (m *StreamsGroupDescribeResponseTopologyDescription) UnmarshalJSONLenient(data []byte) error {
-	return readJSON(m, data, true)
+	return kgenReadJSON(m, data, true)
 }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
 func (m *StreamsGroupDescribeResponseTopologyDescriptionSubtopology) UnmarshalJSON(data []byte) error {
-	return readJSON(m, data, false)
+	return kgenReadJSON(m, data, false)
 }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
 func (m *StreamsGroupDescribeResponseTopologyDescriptionSubtopology) UnmarshalJSONLenient(data []byte) error {
-	return readJSON(m, data, true)
+	return kgenReadJSON(m, data, true)
 }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
 func (m *StreamsGroupDescribeResponseTopologyDescriptionNode) UnmarshalJSON(data []byte) error {
-	return readJSON(m, data, false)
+	return kgenReadJSON(m, data, false)
 }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
 func (m *StreamsGroupDescribeResponseTopologyDescriptionNode) UnmarshalJSONLenient(data []byte) error {
-	return readJSON(m, data, true)
+	return kgenReadJSON(m, data, true)
 }
 
 // UnmarshalJSON replaces m with data. Omitted fields get their defaults, and an unknown key is an error.
 func (m *StreamsGroupDescribeResponseTopologyDescriptionGlobalStore) UnmarshalJSON(data []byte) error {
-	return readJSON(m, data, false)
+	return kgenReadJSON(m, data, false)
 }
 
 // UnmarshalJSONLenient is like UnmarshalJSON, but skips unknown keys.
 func (m *StreamsGroupDescribeResponseTopologyDescriptionGlobalStore) UnmarshalJSONLenient(data []byte) error {
-	return readJSON(m, data, true)
+	return kgenReadJSON(m, data, true)
 }
