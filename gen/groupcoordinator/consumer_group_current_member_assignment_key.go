@@ -69,17 +69,23 @@ func (m *ConsumerGroupCurrentMemberAssignmentKey) EncodedSize(version int16) (in
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ConsumerGroupCurrentMemberAssignmentKey) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerGroupCurrentMemberAssignmentKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ConsumerGroupCurrentMemberAssignmentKey) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupCurrentMemberAssignmentKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = ConsumerGroupCurrentMemberAssignmentKey{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &consumerGroupCurrentMemberAssignmentKeyInfo, version)
 }
@@ -91,7 +97,7 @@ func (m *ConsumerGroupCurrentMemberAssignmentKey) encode(e *codec.Encoder, b []b
 	return b
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupCurrentMemberAssignmentKey) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.ClassicString(b, i, &m.GroupId, "GroupId")

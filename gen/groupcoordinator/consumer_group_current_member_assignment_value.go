@@ -3,8 +3,6 @@
 package groupcoordinator
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -116,17 +114,23 @@ func (m *ConsumerGroupCurrentMemberAssignmentValue) EncodedSize(version int16) (
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ConsumerGroupCurrentMemberAssignmentValue) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerGroupCurrentMemberAssignmentValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ConsumerGroupCurrentMemberAssignmentValue) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupCurrentMemberAssignmentValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	var slabs consumerGroupCurrentMemberAssignmentValueSlabs
+	*m = ConsumerGroupCurrentMemberAssignmentValue{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &consumerGroupCurrentMemberAssignmentValueInfo, version)
 }
@@ -158,10 +162,10 @@ type consumerGroupCurrentMemberAssignmentValueSlabs struct {
 // encode appends m to b, and records the first error in e.
 func (m *ConsumerGroupCurrentMemberAssignmentValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 9)
-	p := b[len(b)-9:]
-	binary.BigEndian.PutUint32(p, uint32(m.MemberEpoch))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.PreviousMemberEpoch))
-	p[8] = byte(m.State)
+	p := codec.LastRun(b, 9)
+	p.PutInt32(0, m.MemberEpoch)
+	p.PutInt32(4, m.PreviousMemberEpoch)
+	p.PutInt8(8, m.State)
 
 	b = codec.AppendCompactLen(b, len(m.AssignedPartitions))
 	for j := range m.AssignedPartitions {
@@ -180,33 +184,21 @@ func (m *ConsumerGroupCurrentMemberAssignmentValue) encode(e *codec.Encoder, b [
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupCurrentMemberAssignmentValueSlabs) int {
 	m.MemberEpoch, i = d.Int32(b, i, "MemberEpoch")
 	m.PreviousMemberEpoch, i = d.Int32(b, i, "PreviousMemberEpoch")
 	m.State, i = d.Int8(b, i, "State")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AssignedPartitions") // checks that the input has 18+ bytes per element
-	if n > cap(m.AssignedPartitions) || m.AssignedPartitions == nil {
-		m.AssignedPartitions = make([]ConsumerGroupCurrentMemberAssignmentValueTopicPartitions, n)
-	} else if n > len(m.AssignedPartitions) {
-		clear(m.AssignedPartitions[len(m.AssignedPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.AssignedPartitions = m.AssignedPartitions[:n]
+	i = codec.Array(d, b, i, codec.Compact, 18, &m.AssignedPartitions, "AssignedPartitions")
 	for j := range m.AssignedPartitions {
 		if i = m.AssignedPartitions[j].decode(d, b, i, version, slabs, len(m.AssignedPartitions)-j); i < 0 {
 			return d.InElement(i, "AssignedPartitions", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "PartitionsPendingRevocation") // checks that the input has 18+ bytes per element
-	if n > cap(m.PartitionsPendingRevocation) || m.PartitionsPendingRevocation == nil {
-		m.PartitionsPendingRevocation = make([]ConsumerGroupCurrentMemberAssignmentValueTopicPartitions, n)
-	} else if n > len(m.PartitionsPendingRevocation) {
-		clear(m.PartitionsPendingRevocation[len(m.PartitionsPendingRevocation):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.PartitionsPendingRevocation = m.PartitionsPendingRevocation[:n]
+	i = codec.Array(d, b, i, codec.Compact, 18, &m.PartitionsPendingRevocation, "PartitionsPendingRevocation")
 	for j := range m.PartitionsPendingRevocation {
 		if i = m.PartitionsPendingRevocation[j].decode(d, b, i, version, slabs, len(m.PartitionsPendingRevocation)-j); i < 0 {
 			return d.InElement(i, "PartitionsPendingRevocation", j)
@@ -217,7 +209,7 @@ func (m *ConsumerGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b [
 }
 
 func (m *ConsumerGroupCurrentMemberAssignmentValueTopicPartitions) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 	b = codec.AppendCompactInt32s(b, m.Partitions)
 
 	if m.AssignmentEpochs == nil || len(m.AssignmentEpochs) != 0 || !m.UnknownTags.IsEmpty() {
@@ -248,38 +240,32 @@ func (m *ConsumerGroupCurrentMemberAssignmentValueTopicPartitions) decode(d *cod
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
-	m.TopicId = kwire.UUID(b[i:])
+	m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 	i += 16
 
 	i = d.CompactInt32s(b, i, &m.Partitions, &slabs.int32s, 2*remaining, "Partitions")
 
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.AssignmentEpochs = []int32{}
+	m.AssignmentEpochs = []int32{}
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs, remaining)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *ConsumerGroupCurrentMemberAssignmentValueTopicPartitions) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupCurrentMemberAssignmentValueSlabs, remaining int) int {
-	var found [1]bool
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
-			found[0], i = true, t.Start
+			i = t.Start
+			m.AssignmentEpochs = nil
 			i = codec.Ints(d, t.Bytes, i, codec.Compact|codec.Nullable, &m.AssignmentEpochs, &slabs.int32s, 2*remaining, "AssignmentEpochs")
 			t.Done(i, "AssignmentEpochs")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
-	}
-
-	if !found[0] {
-		m.AssignmentEpochs = []int32{}
 	}
 	return t.End(d)
 }

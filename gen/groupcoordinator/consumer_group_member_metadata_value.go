@@ -3,8 +3,6 @@
 package groupcoordinator
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -174,18 +172,23 @@ func (m *ConsumerGroupMemberMetadataValue) EncodedSize(version int16) (int, erro
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ConsumerGroupMemberMetadataValue) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerGroupMemberMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ConsumerGroupMemberMetadataValue) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupMemberMetadataValueInfo, version, m == nil)
 	}
-	m.dropInput()
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	var slabs consumerGroupMemberMetadataValueSlabs
+	*m = ConsumerGroupMemberMetadataValue{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &consumerGroupMemberMetadataValueInfo, version)
 }
@@ -217,7 +220,7 @@ func (m *ConsumerGroupMemberMetadataValueClassicProtocol) SetDefaults() {
 // consumerGroupMemberMetadataValueSlabs batches the allocations of nested
 // slices. See [codec.Slab].
 type consumerGroupMemberMetadataValueSlabs struct {
-	consumerGroupMemberMetadataValueClassicProtocolList codec.Slab[ConsumerGroupMemberMetadataValueClassicProtocol]
+	ClassicProtocol codec.Slab[ConsumerGroupMemberMetadataValueClassicProtocol]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -228,7 +231,7 @@ func (m *ConsumerGroupMemberMetadataValue) encode(e *codec.Encoder, b []byte, ve
 	b = append(e.CompactStringLen(b, len(m.ClientHost), "ClientHost"), m.ClientHost...)
 	b = e.Strings(b, codec.Compact, m.SubscribedTopicNames, "SubscribedTopicNames")
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.SubscribedTopicRegex), "SubscribedTopicRegex"), m.SubscribedTopicRegex)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.RebalanceTimeoutMs))
+	b = codec.AppendInt32(b, m.RebalanceTimeoutMs)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ServerAssignor), "ServerAssignor"), m.ServerAssignor)
 
 	if m.ClassicMemberMetadata == nil || !m.ClassicMemberMetadata.isDefault() || !m.UnknownTags.IsEmpty() {
@@ -259,7 +262,7 @@ func (m *ConsumerGroupMemberMetadataValue) encodeTags(e *codec.Encoder, b []byte
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupMemberMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupMemberMetadataValueSlabs) int {
 	i = d.CompactNullString(b, i, &m.InstanceId, "InstanceId")
@@ -271,35 +274,25 @@ func (m *ConsumerGroupMemberMetadataValue) decode(d *codec.Decoder, b []byte, i 
 	m.RebalanceTimeoutMs, i = d.Int32(b, i, "RebalanceTimeoutMs")
 	i = d.CompactNullString(b, i, &m.ServerAssignor, "ServerAssignor")
 
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		if m.ClassicMemberMetadata == nil {
-			m.ClassicMemberMetadata = new(ConsumerGroupMemberMetadataValueClassicMemberMetadata)
-		} else {
-			*m.ClassicMemberMetadata = ConsumerGroupMemberMetadataValueClassicMemberMetadata{}
-		}
+	m.ClassicMemberMetadata = new(ConsumerGroupMemberMetadataValueClassicMemberMetadata)
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *ConsumerGroupMemberMetadataValue) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupMemberMetadataValueSlabs) int {
-	var found [1]bool
 	var present bool
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
-			found[0], i = true, t.Start
-			if present, i = d.TagPresent(t.Bytes, i, "ClassicMemberMetadata"); !present {
-				m.ClassicMemberMetadata = nil
-			} else {
-				if m.ClassicMemberMetadata == nil {
-					m.ClassicMemberMetadata = new(ConsumerGroupMemberMetadataValueClassicMemberMetadata)
-				}
+			i = t.Start
+			m.ClassicMemberMetadata = nil
+			if present, i = d.TagPresent(t.Bytes, i, "ClassicMemberMetadata"); present {
+				m.ClassicMemberMetadata = codec.NewAlone[ConsumerGroupMemberMetadataValueClassicMemberMetadata](d)
 				i = d.InField(m.ClassicMemberMetadata.decode(d, t.Bytes, i, version, slabs, 1), "ClassicMemberMetadata")
 			}
 			t.Done(i, "ClassicMemberMetadata")
@@ -307,22 +300,7 @@ func (m *ConsumerGroupMemberMetadataValue) decodeTags(d *codec.Decoder, b []byte
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
-
-	if !found[0] {
-		if m.ClassicMemberMetadata == nil {
-			m.ClassicMemberMetadata = new(ConsumerGroupMemberMetadataValueClassicMemberMetadata)
-		} else {
-			*m.ClassicMemberMetadata = ConsumerGroupMemberMetadataValueClassicMemberMetadata{}
-		}
-	}
 	return t.End(d)
-}
-
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *ConsumerGroupMemberMetadataValue) dropInput() {
-	if m.ClassicMemberMetadata != nil {
-		m.ClassicMemberMetadata.dropInput()
-	}
 }
 
 // isDefault reports whether all fields have their defaults.
@@ -333,14 +311,13 @@ func (m *ConsumerGroupMemberMetadataValueClassicMemberMetadata) isDefault() bool
 }
 
 func (m *ConsumerGroupMemberMetadataValueClassicMemberMetadata) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.SessionTimeoutMs))
+	b = codec.AppendInt32(b, m.SessionTimeoutMs)
 
 	b = codec.AppendCompactLen(b, len(m.SupportedProtocols))
 	for j, list := 0, m.SupportedProtocols; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
-		b = codec.AppendCompactLen(b, len(elem.Metadata))
-		b = e.Content(b, elem.Metadata)
+		b = e.CompactBytes(b, codec.Compact, elem.Metadata)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "SupportedProtocols", j)
@@ -353,16 +330,12 @@ func (m *ConsumerGroupMemberMetadataValueClassicMemberMetadata) encode(e *codec.
 func (m *ConsumerGroupMemberMetadataValueClassicMemberMetadata) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupMemberMetadataValueSlabs, remaining int) int {
 	m.SessionTimeoutMs, i = d.Int32(b, i, "SessionTimeoutMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "SupportedProtocols") // checks that the input has 3+ bytes per element
-	if n > cap(m.SupportedProtocols) || m.SupportedProtocols == nil {
-		m.SupportedProtocols = slabs.consumerGroupMemberMetadataValueClassicProtocolList.Make(n, remaining, (len(b)-i)/3)
-	}
-	m.SupportedProtocols = m.SupportedProtocols[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.SupportedProtocols, &slabs.ClassicProtocol, remaining, "SupportedProtocols")
 	for j, list := 0, m.SupportedProtocols; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		i = d.CompactBytes(b, i, codec.Compact, &elem.Metadata, "Metadata")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "SupportedProtocols", j)
@@ -370,17 +343,4 @@ func (m *ConsumerGroupMemberMetadataValueClassicMemberMetadata) decode(d *codec.
 	}
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *ConsumerGroupMemberMetadataValueClassicMemberMetadata) dropInput() {
-	for j, list := 0, m.SupportedProtocols; j < len(list); j++ {
-		list[j].dropInput()
-	}
-}
-
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *ConsumerGroupMemberMetadataValueClassicProtocol) dropInput() {
-	m.Metadata = nil
-	codec.DropTags(&m.UnknownTags)
 }

@@ -3,8 +3,6 @@
 package groupcoordinator
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -112,18 +110,24 @@ func (m *ConsumerGroupPartitionMetadataValue) EncodedSize(version int16) (int, e
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ConsumerGroupPartitionMetadataValue) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerGroupPartitionMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ConsumerGroupPartitionMetadataValue) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupPartitionMetadataValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs consumerGroupPartitionMetadataValueSlabs
+	*m = ConsumerGroupPartitionMetadataValue{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &consumerGroupPartitionMetadataValueInfo, version)
 }
@@ -155,8 +159,8 @@ func (m *ConsumerGroupPartitionMetadataValuePartitionMetadata) SetDefaults() {
 // consumerGroupPartitionMetadataValueSlabs batches the allocations of nested
 // slices. See [codec.Slab].
 type consumerGroupPartitionMetadataValueSlabs struct {
-	consumerGroupPartitionMetadataValuePartitionMetadataList codec.Slab[ConsumerGroupPartitionMetadataValuePartitionMetadata]
-	strings                                                  codec.Slab[string]
+	PartitionMetadata codec.Slab[ConsumerGroupPartitionMetadataValuePartitionMetadata]
+	strings           codec.Slab[string]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -171,16 +175,10 @@ func (m *ConsumerGroupPartitionMetadataValue) encode(e *codec.Encoder, b []byte,
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupPartitionMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupPartitionMetadataValueSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 23, "Topics") // checks that the input has 23+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[ConsumerGroupPartitionMetadataValueTopicMetadata](n, &slabs.consumerGroupPartitionMetadataValuePartitionMetadataList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 23, &m.Topics, &slabs.PartitionMetadata, "Topics")
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 			return d.InElement(i, "Topics", j)
@@ -191,9 +189,9 @@ func (m *ConsumerGroupPartitionMetadataValue) decode(d *codec.Decoder, b []byte,
 }
 
 func (m *ConsumerGroupPartitionMetadataValueTopicMetadata) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.NumPartitions))
+	b = codec.AppendInt32(b, m.NumPartitions)
 
 	b = codec.AppendCompactLen(b, len(m.PartitionMetadata))
 	if e.Failed() {
@@ -201,7 +199,7 @@ func (m *ConsumerGroupPartitionMetadataValueTopicMetadata) encode(e *codec.Encod
 	}
 	for j, list := 0, m.PartitionMetadata; j < len(list); j++ {
 		elem := &list[j]
-		b = binary.BigEndian.AppendUint32(b, uint32(elem.Partition))
+		b = codec.AppendInt32(b, elem.Partition)
 		b = e.Strings(b, codec.Compact, elem.Racks, "Racks")
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -216,7 +214,7 @@ func (m *ConsumerGroupPartitionMetadataValueTopicMetadata) decode(d *codec.Decod
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
-	m.TopicId = kwire.UUID(b[i:])
+	m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 	i += 16
 
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
@@ -224,27 +222,21 @@ func (m *ConsumerGroupPartitionMetadataValueTopicMetadata) decode(d *codec.Decod
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "NumPartitions:4")
 	}
-	m.NumPartitions = int32(binary.BigEndian.Uint32(b[i:]))
+	m.NumPartitions = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "PartitionMetadata") // checks that the input has 6+ bytes per element
-	if n > cap(m.PartitionMetadata) || m.PartitionMetadata == nil {
-		m.PartitionMetadata = slabs.consumerGroupPartitionMetadataValuePartitionMetadataList.Make(n, remaining, (len(b)-i)/6)
-	} else if n > len(m.PartitionMetadata) {
-		clear(m.PartitionMetadata[len(m.PartitionMetadata):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.PartitionMetadata = m.PartitionMetadata[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 6, &m.PartitionMetadata, &slabs.PartitionMetadata, remaining, "PartitionMetadata")
 	partitionMetadataLeft := codec.Groups(remaining, len(m.PartitionMetadata))
 	for j, list := 0, m.PartitionMetadata; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "Partition:4"), "PartitionMetadata", j)
 		}
-		elem.Partition = int32(binary.BigEndian.Uint32(b[i:]))
+		elem.Partition = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 
 		i = d.Strings(b, i, codec.Compact, &elem.Racks, &slabs.strings, partitionMetadataLeft-j, "Racks")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "PartitionMetadata", j)

@@ -3,8 +3,6 @@
 package groupcoordinator
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -74,17 +72,23 @@ func (m *ConsumerGroupRegularExpressionValue) EncodedSize(version int16) (int, e
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ConsumerGroupRegularExpressionValue) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerGroupRegularExpressionValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ConsumerGroupRegularExpressionValue) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupRegularExpressionValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = ConsumerGroupRegularExpressionValue{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &consumerGroupRegularExpressionValueInfo, version)
 }
@@ -94,14 +98,14 @@ func (m *ConsumerGroupRegularExpressionValue) encode(e *codec.Encoder, b []byte,
 	b = e.Strings(b, codec.Compact, m.Topics, "Topics")
 
 	b = codec.Extend(b, 16)
-	p := b[len(b)-16:]
-	binary.BigEndian.PutUint64(p, uint64(m.Version))
-	binary.BigEndian.PutUint64(p[8:], uint64(m.Timestamp))
+	p := codec.LastRun(b, 16)
+	p.PutInt64(0, m.Version)
+	p.PutInt64(8, m.Timestamp)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupRegularExpressionValue) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.Strings(b, i, codec.Compact, &m.Topics, nil, 1, "Topics")

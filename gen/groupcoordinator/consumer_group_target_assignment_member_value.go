@@ -82,17 +82,23 @@ func (m *ConsumerGroupTargetAssignmentMemberValue) EncodedSize(version int16) (i
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ConsumerGroupTargetAssignmentMemberValue) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerGroupTargetAssignmentMemberValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ConsumerGroupTargetAssignmentMemberValue) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&consumerGroupTargetAssignmentMemberValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	var slabs consumerGroupTargetAssignmentMemberValueSlabs
+	*m = ConsumerGroupTargetAssignmentMemberValue{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &consumerGroupTargetAssignmentMemberValueInfo, version)
 }
@@ -120,7 +126,7 @@ func (m *ConsumerGroupTargetAssignmentMemberValue) encode(e *codec.Encoder, b []
 	b = codec.AppendCompactLen(b, len(m.TopicPartitions))
 	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
 		elem := &list[j]
-		b = append(b, elem.TopicId[:]...)
+		b = codec.AppendUUID(b, elem.TopicId)
 		b = codec.AppendCompactInt32s(b, elem.Partitions)
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -132,26 +138,20 @@ func (m *ConsumerGroupTargetAssignmentMemberValue) encode(e *codec.Encoder, b []
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupTargetAssignmentMemberValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupTargetAssignmentMemberValueSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "TopicPartitions") // checks that the input has 18+ bytes per element
-	if n > cap(m.TopicPartitions) || m.TopicPartitions == nil {
-		m.TopicPartitions = make([]ConsumerGroupTargetAssignmentMemberValueTopicPartition, n)
-	} else if n > len(m.TopicPartitions) {
-		clear(m.TopicPartitions[len(m.TopicPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.TopicPartitions = m.TopicPartitions[:n]
+	i = codec.Array(d, b, i, codec.Compact, 18, &m.TopicPartitions, "TopicPartitions")
 	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
 			return d.InElement(d.ShortRun(b, i, "TopicId:16"), "TopicPartitions", j)
 		}
-		elem.TopicId = kwire.UUID(b[i:])
+		elem.TopicId = codec.RunAt(b, i, 16).UUID(0)
 		i += 16
 
 		i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.TopicPartitions)-j, "Partitions")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "TopicPartitions", j)

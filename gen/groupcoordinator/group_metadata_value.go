@@ -3,8 +3,6 @@
 package groupcoordinator
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -180,19 +178,22 @@ func (m *GroupMetadataValue) EncodeBuffers(v *kwire.Vector, version int16) ([][]
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *GroupMetadataValue) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *GroupMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *GroupMetadataValue) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&groupMetadataValueInfo, version, m == nil)
 	}
-	if len(m.Members) > 0 {
-		m.dropInput()
-	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = GroupMetadataValue{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &groupMetadataValueInfo, version)
 }
@@ -216,11 +217,11 @@ func (m *GroupMetadataValueMemberMetadata) SetDefaults() {
 func (m *GroupMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 3 { // not flexible
 		b = append(e.ClassicStringLen(b, len(m.ProtocolType), "protocolType"), m.ProtocolType...)
-		b = binary.BigEndian.AppendUint32(b, uint32(m.Generation))
+		b = codec.AppendInt32(b, m.Generation)
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.Protocol), "protocol"), m.Protocol)
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.Leader), "leader"), m.Leader)
 		if version >= 2 {
-			b = binary.BigEndian.AppendUint64(b, uint64(m.CurrentStateTimestamp))
+			b = codec.AppendInt64(b, m.CurrentStateTimestamp)
 		}
 
 		b = codec.AppendClassicLen(b, len(m.Members))
@@ -236,9 +237,9 @@ func (m *GroupMetadataValue) encode(e *codec.Encoder, b []byte, version int16) [
 			b = append(e.ClassicStringLen(b, len(elem.ClientId), "clientId"), elem.ClientId...)
 			b = append(e.ClassicStringLen(b, len(elem.ClientHost), "clientHost"), elem.ClientHost...)
 			if version >= 1 {
-				b = binary.BigEndian.AppendUint32(b, uint32(elem.RebalanceTimeout))
+				b = codec.AppendInt32(b, elem.RebalanceTimeout)
 			}
-			b = binary.BigEndian.AppendUint32(b, uint32(elem.SessionTimeout))
+			b = codec.AppendInt32(b, elem.SessionTimeout)
 			b = codec.AppendClassicLen(b, len(elem.Subscription))
 			b = e.Content(b, elem.Subscription)
 			b = codec.AppendClassicLen(b, len(elem.Assignment))
@@ -259,10 +260,10 @@ func (m *GroupMetadataValue) encode(e *codec.Encoder, b []byte, version int16) [
 
 	// From here on, the version is flexible.
 	b = append(e.CompactStringLen(b, len(m.ProtocolType), "protocolType"), m.ProtocolType...)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.Generation))
+	b = codec.AppendInt32(b, m.Generation)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Protocol), "protocol"), m.Protocol)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Leader), "leader"), m.Leader)
-	b = binary.BigEndian.AppendUint64(b, uint64(m.CurrentStateTimestamp))
+	b = codec.AppendInt64(b, m.CurrentStateTimestamp)
 
 	b = codec.AppendCompactLen(b, len(m.Members))
 	if e.Failed() {
@@ -276,14 +277,12 @@ func (m *GroupMetadataValue) encode(e *codec.Encoder, b []byte, version int16) [
 		b = append(e.CompactStringLen(b, len(elem.ClientHost), "clientHost"), elem.ClientHost...)
 
 		b = codec.Extend(b, 8)
-		p := b[len(b)-8:]
-		binary.BigEndian.PutUint32(p, uint32(elem.RebalanceTimeout))
-		binary.BigEndian.PutUint32(p[4:], uint32(elem.SessionTimeout))
+		p := codec.LastRun(b, 8)
+		p.PutInt32(0, elem.RebalanceTimeout)
+		p.PutInt32(4, elem.SessionTimeout)
 
-		b = codec.AppendCompactLen(b, len(elem.Subscription))
-		b = e.Content(b, elem.Subscription)
-		b = codec.AppendCompactLen(b, len(elem.Assignment))
-		b = e.Content(b, elem.Assignment)
+		b = e.CompactBytes(b, codec.Compact, elem.Subscription)
+		b = e.CompactBytes(b, codec.Compact, elem.Assignment)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "members", j)
@@ -293,7 +292,7 @@ func (m *GroupMetadataValue) encode(e *codec.Encoder, b []byte, version int16) [
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *GroupMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 4)
@@ -307,19 +306,13 @@ func (m *GroupMetadataValue) decode(d *codec.Decoder, b []byte, i int, version i
 		m.CurrentStateTimestamp = -1
 	}
 
-	n, i := d.ArrayLen(b, i, form, 15, "members") // checks that the input has 15+ bytes per element
-	if n > cap(m.Members) || m.Members == nil {
-		m.Members = make([]GroupMetadataValueMemberMetadata, n)
-	}
-	m.Members = m.Members[:n]
+	i = codec.Array(d, b, i, form, 15, &m.Members, "members")
 	if version <= 3 { // not flexible
 		for j, list := 0, m.Members; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.MemberId, "memberId")
 			if version >= 3 {
 				i = d.ClassicNullString(b, i, &elem.GroupInstanceId, "groupInstanceId")
-			} else {
-				elem.GroupInstanceId = kwire.NullString{}
 			}
 			i = d.ClassicString(b, i, &elem.ClientId, "clientId")
 			i = d.ClassicString(b, i, &elem.ClientHost, "clientHost")
@@ -328,7 +321,7 @@ func (m *GroupMetadataValue) decode(d *codec.Decoder, b []byte, i int, version i
 				if i < 0 || len(b)-i < 4 {
 					return d.InElement(d.ShortRun(b, i, "rebalanceTimeout:4"), "members", j)
 				}
-				elem.RebalanceTimeout = int32(binary.BigEndian.Uint32(b[i:]))
+				elem.RebalanceTimeout = codec.RunAt(b, i, 4).Int32(0)
 				i += 4
 			} else {
 				elem.RebalanceTimeout = -1
@@ -337,12 +330,11 @@ func (m *GroupMetadataValue) decode(d *codec.Decoder, b []byte, i int, version i
 			if i < 0 || len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "sessionTimeout:4"), "members", j)
 			}
-			elem.SessionTimeout = int32(binary.BigEndian.Uint32(b[i:]))
+			elem.SessionTimeout = codec.RunAt(b, i, 4).Int32(0)
 			i += 4
 
 			i = d.ClassicBytes(b, i, codec.Classic, &elem.Subscription, "subscription")
 			i = d.ClassicBytes(b, i, codec.Classic, &elem.Assignment, "assignment")
-			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "members", j)
 			}
@@ -358,14 +350,14 @@ func (m *GroupMetadataValue) decode(d *codec.Decoder, b []byte, i int, version i
 			if i < 0 || len(b)-i < 8 {
 				return d.InElement(d.ShortRun(b, i, "rebalanceTimeout:4 sessionTimeout:4"), "members", j)
 			}
-			p := b[i : i+8]
-			elem.RebalanceTimeout = int32(binary.BigEndian.Uint32(p))
-			elem.SessionTimeout = int32(binary.BigEndian.Uint32(p[4:]))
+			p := codec.RunAt(b, i, 8)
+			elem.RebalanceTimeout = p.Int32(0)
+			elem.SessionTimeout = p.Int32(4)
 			i += 8
 
 			i = d.CompactBytes(b, i, codec.Compact, &elem.Subscription, "subscription")
 			i = d.CompactBytes(b, i, codec.Compact, &elem.Assignment, "assignment")
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "members", j)
@@ -374,18 +366,4 @@ func (m *GroupMetadataValue) decode(d *codec.Decoder, b []byte, i int, version i
 	}
 
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *GroupMetadataValue) dropInput() {
-	for j, list := 0, m.Members; j < len(list); j++ {
-		list[j].dropInput()
-	}
-}
-
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *GroupMetadataValueMemberMetadata) dropInput() {
-	m.Subscription = nil
-	m.Assignment = nil
-	codec.DropTags(&m.UnknownTags)
 }

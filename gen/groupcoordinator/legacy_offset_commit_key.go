@@ -3,8 +3,6 @@
 package groupcoordinator
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -69,17 +67,23 @@ func (m *LegacyOffsetCommitKey) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *LegacyOffsetCommitKey) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *LegacyOffsetCommitKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *LegacyOffsetCommitKey) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&legacyOffsetCommitKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = LegacyOffsetCommitKey{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &legacyOffsetCommitKeyInfo, version)
 }
@@ -88,11 +92,11 @@ func (m *LegacyOffsetCommitKey) DecodeWith(src []byte, version int16, flags kwir
 func (m *LegacyOffsetCommitKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Group), "group"), m.Group...)
 	b = append(e.ClassicStringLen(b, len(m.Topic), "topic"), m.Topic...)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.Partition))
+	b = codec.AppendInt32(b, m.Partition)
 	return b
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *LegacyOffsetCommitKey) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.ClassicString(b, i, &m.Group, "group")

@@ -3,8 +3,6 @@
 package groupcoordinator
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -66,30 +64,36 @@ func (m *LegacyOffsetCommitValue) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *LegacyOffsetCommitValue) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *LegacyOffsetCommitValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *LegacyOffsetCommitValue) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&legacyOffsetCommitValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
+	*m = LegacyOffsetCommitValue{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &legacyOffsetCommitValueInfo, version)
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *LegacyOffsetCommitValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint64(b, uint64(m.Offset))
+	b = codec.AppendInt64(b, m.Offset)
 	b = append(e.ClassicStringLen(b, len(m.Metadata), "metadata"), m.Metadata...)
-	b = binary.BigEndian.AppendUint64(b, uint64(m.CommitTimestamp))
+	b = codec.AppendInt64(b, m.CommitTimestamp)
 	return b
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *LegacyOffsetCommitValue) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Offset, i = d.Int64(b, i, "offset")

@@ -3,8 +3,6 @@
 package groupcoordinator
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -66,17 +64,23 @@ func (m *OffsetCommitKey) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *OffsetCommitKey) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *OffsetCommitKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *OffsetCommitKey) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&offsetCommitKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = OffsetCommitKey{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &offsetCommitKeyInfo, version)
 }
@@ -85,11 +89,11 @@ func (m *OffsetCommitKey) DecodeWith(src []byte, version int16, flags kwire.Deco
 func (m *OffsetCommitKey) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Group), "group"), m.Group...)
 	b = append(e.ClassicStringLen(b, len(m.Topic), "topic"), m.Topic...)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.Partition))
+	b = codec.AppendInt32(b, m.Partition)
 	return b
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *OffsetCommitKey) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.ClassicString(b, i, &m.Group, "group")

@@ -3,8 +3,6 @@
 package groupcoordinator
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -110,17 +108,23 @@ func (m *OffsetCommitValue) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *OffsetCommitValue) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *OffsetCommitValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *OffsetCommitValue) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&offsetCommitValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
+	*m = OffsetCommitValue{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &offsetCommitValueInfo, version)
 }
@@ -128,14 +132,14 @@ func (m *OffsetCommitValue) DecodeWith(src []byte, version int16, flags kwire.De
 // encode appends m to b, and records the first error in e.
 func (m *OffsetCommitValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 3 { // not flexible
-		b = binary.BigEndian.AppendUint64(b, uint64(m.Offset))
+		b = codec.AppendInt64(b, m.Offset)
 		if version >= 3 {
-			b = binary.BigEndian.AppendUint32(b, uint32(m.LeaderEpoch))
+			b = codec.AppendInt32(b, m.LeaderEpoch)
 		}
 		b = append(e.ClassicStringLen(b, len(m.Metadata), "metadata"), m.Metadata...)
-		b = binary.BigEndian.AppendUint64(b, uint64(m.CommitTimestamp))
+		b = codec.AppendInt64(b, m.CommitTimestamp)
 		if version == 1 {
-			b = binary.BigEndian.AppendUint64(b, uint64(m.ExpireTimestamp))
+			b = codec.AppendInt64(b, m.ExpireTimestamp)
 		}
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
@@ -145,12 +149,12 @@ func (m *OffsetCommitValue) encode(e *codec.Encoder, b []byte, version int16) []
 
 	// From here on, the version is flexible.
 	b = codec.Extend(b, 12)
-	p := b[len(b)-12:]
-	binary.BigEndian.PutUint64(p, uint64(m.Offset))
-	binary.BigEndian.PutUint32(p[8:], uint32(m.LeaderEpoch))
+	p := codec.LastRun(b, 12)
+	p.PutInt64(0, m.Offset)
+	p.PutInt32(8, m.LeaderEpoch)
 
 	b = append(e.CompactStringLen(b, len(m.Metadata), "metadata"), m.Metadata...)
-	b = binary.BigEndian.AppendUint64(b, uint64(m.CommitTimestamp))
+	b = codec.AppendInt64(b, m.CommitTimestamp)
 
 	if m.TopicId != (kwire.UUID{}) || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
@@ -169,14 +173,14 @@ func (m *OffsetCommitValue) encodeTags(e *codec.Encoder, b []byte, version int16
 	var start int
 	if m.TopicId != (kwire.UUID{}) {
 		b, start = e.BeginTag(b, 0)
-		b = append(b, m.TopicId[:]...)
+		b = codec.AppendUUID(b, m.TopicId)
 		b = e.EndTag(b, start)
 	}
 	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *OffsetCommitValue) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 4)
@@ -193,41 +197,29 @@ func (m *OffsetCommitValue) decode(d *codec.Decoder, b []byte, i int, version in
 	} else {
 		m.ExpireTimestamp = -1
 	}
-	if version <= 3 {
-		m.TopicId = kwire.UUID{}
-	}
 
 	if version <= 3 {
-		m.UnknownTags = kwire.Tags{}
 		return i
 	}
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.TopicId = kwire.UUID{}
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *OffsetCommitValue) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
-	var found [1]bool
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
-			found[0], i = true, t.Start
+			i = t.Start
 			m.TopicId, i = d.UUID(t.Bytes, i, "topicId")
 			t.Done(i, "topicId")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
-	}
-
-	if !found[0] {
-		m.TopicId = kwire.UUID{}
 	}
 	return t.End(d)
 }

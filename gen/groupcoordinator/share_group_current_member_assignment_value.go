@@ -3,8 +3,6 @@
 package groupcoordinator
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -98,17 +96,23 @@ func (m *ShareGroupCurrentMemberAssignmentValue) EncodedSize(version int16) (int
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ShareGroupCurrentMemberAssignmentValue) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareGroupCurrentMemberAssignmentValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ShareGroupCurrentMemberAssignmentValue) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&shareGroupCurrentMemberAssignmentValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	var slabs shareGroupCurrentMemberAssignmentValueSlabs
+	*m = ShareGroupCurrentMemberAssignmentValue{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &shareGroupCurrentMemberAssignmentValueInfo, version)
 }
@@ -134,15 +138,15 @@ type shareGroupCurrentMemberAssignmentValueSlabs struct {
 // encode appends m to b, and records the first error in e.
 func (m *ShareGroupCurrentMemberAssignmentValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 9)
-	p := b[len(b)-9:]
-	binary.BigEndian.PutUint32(p, uint32(m.MemberEpoch))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.PreviousMemberEpoch))
-	p[8] = byte(m.State)
+	p := codec.LastRun(b, 9)
+	p.PutInt32(0, m.MemberEpoch)
+	p.PutInt32(4, m.PreviousMemberEpoch)
+	p.PutInt8(8, m.State)
 
 	b = codec.AppendCompactLen(b, len(m.AssignedPartitions))
 	for j, list := 0, m.AssignedPartitions; j < len(list); j++ {
 		elem := &list[j]
-		b = append(b, elem.TopicId[:]...)
+		b = codec.AppendUUID(b, elem.TopicId)
 		b = codec.AppendCompactInt32s(b, elem.Partitions)
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -154,30 +158,24 @@ func (m *ShareGroupCurrentMemberAssignmentValue) encode(e *codec.Encoder, b []by
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ShareGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareGroupCurrentMemberAssignmentValueSlabs) int {
 	m.MemberEpoch, i = d.Int32(b, i, "MemberEpoch")
 	m.PreviousMemberEpoch, i = d.Int32(b, i, "PreviousMemberEpoch")
 	m.State, i = d.Int8(b, i, "State")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AssignedPartitions") // checks that the input has 18+ bytes per element
-	if n > cap(m.AssignedPartitions) || m.AssignedPartitions == nil {
-		m.AssignedPartitions = make([]ShareGroupCurrentMemberAssignmentValueTopicPartitions, n)
-	} else if n > len(m.AssignedPartitions) {
-		clear(m.AssignedPartitions[len(m.AssignedPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.AssignedPartitions = m.AssignedPartitions[:n]
+	i = codec.Array(d, b, i, codec.Compact, 18, &m.AssignedPartitions, "AssignedPartitions")
 	for j, list := 0, m.AssignedPartitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
 			return d.InElement(d.ShortRun(b, i, "TopicId:16"), "AssignedPartitions", j)
 		}
-		elem.TopicId = kwire.UUID(b[i:])
+		elem.TopicId = codec.RunAt(b, i, 16).UUID(0)
 		i += 16
 
 		i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.AssignedPartitions)-j, "Partitions")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "AssignedPartitions", j)

@@ -3,8 +3,6 @@
 package groupcoordinator
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -65,16 +63,22 @@ func (m *ShareGroupMetadataValue) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ShareGroupMetadataValue) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareGroupMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ShareGroupMetadataValue) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&shareGroupMetadataValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = ShareGroupMetadataValue{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &shareGroupMetadataValueInfo, version)
 }
@@ -82,14 +86,14 @@ func (m *ShareGroupMetadataValue) DecodeWith(src []byte, version int16, flags kw
 // encode appends m to b, and records the first error in e.
 func (m *ShareGroupMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
-	p := b[len(b)-12:]
-	binary.BigEndian.PutUint32(p, uint32(m.Epoch))
-	binary.BigEndian.PutUint64(p[4:], uint64(m.MetadataHash))
+	p := codec.LastRun(b, 12)
+	p.PutInt32(0, m.Epoch)
+	p.PutInt64(4, m.MetadataHash)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ShareGroupMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Epoch, i = d.Int32(b, i, "Epoch")

@@ -113,18 +113,24 @@ func (m *ShareGroupStatePartitionMetadataValue) EncodedSize(version int16) (int,
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ShareGroupStatePartitionMetadataValue) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareGroupStatePartitionMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ShareGroupStatePartitionMetadataValue) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&shareGroupStatePartitionMetadataValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs shareGroupStatePartitionMetadataValueSlabs
+	*m = ShareGroupStatePartitionMetadataValue{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &shareGroupStatePartitionMetadataValueInfo, version)
 }
@@ -178,7 +184,7 @@ func (m *ShareGroupStatePartitionMetadataValue) encode(e *codec.Encoder, b []byt
 	b = codec.AppendCompactLen(b, len(m.DeletingTopics))
 	for j, list := 0, m.DeletingTopics; j < len(list); j++ {
 		elem := &list[j]
-		b = append(b, elem.TopicId[:]...)
+		b = codec.AppendUUID(b, elem.TopicId)
 		b = append(e.CompactStringLen(b, len(elem.TopicName), "TopicName"), elem.TopicName...)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -189,51 +195,35 @@ func (m *ShareGroupStatePartitionMetadataValue) encode(e *codec.Encoder, b []byt
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ShareGroupStatePartitionMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareGroupStatePartitionMetadataValueSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "InitializingTopics") // checks that the input has 19+ bytes per element
-	if n > cap(m.InitializingTopics) || m.InitializingTopics == nil {
-		m.InitializingTopics = make([]ShareGroupStatePartitionMetadataValueTopicPartitionsInfo, n)
-	} else if n > len(m.InitializingTopics) {
-		clear(m.InitializingTopics[len(m.InitializingTopics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.InitializingTopics = m.InitializingTopics[:n]
+	i = codec.Array(d, b, i, codec.Compact, 19, &m.InitializingTopics, "InitializingTopics")
 	for j := range m.InitializingTopics {
 		if i = m.InitializingTopics[j].decode(d, b, i, version, slabs, len(m.InitializingTopics)-j); i < 0 {
 			return d.InElement(i, "InitializingTopics", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 19, "InitializedTopics") // checks that the input has 19+ bytes per element
-	if n > cap(m.InitializedTopics) || m.InitializedTopics == nil {
-		m.InitializedTopics = make([]ShareGroupStatePartitionMetadataValueTopicPartitionsInfo, n)
-	} else if n > len(m.InitializedTopics) {
-		clear(m.InitializedTopics[len(m.InitializedTopics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.InitializedTopics = m.InitializedTopics[:n]
+	i = codec.Array(d, b, i, codec.Compact, 19, &m.InitializedTopics, "InitializedTopics")
 	for j := range m.InitializedTopics {
 		if i = m.InitializedTopics[j].decode(d, b, i, version, slabs, len(m.InitializedTopics)-j); i < 0 {
 			return d.InElement(i, "InitializedTopics", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "DeletingTopics") // checks that the input has 18+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.DeletingTopics) || m.DeletingTopics == nil {
-		m.DeletingTopics = make([]ShareGroupStatePartitionMetadataValueTopicInfo, n)
-	}
-	m.DeletingTopics = m.DeletingTopics[:n]
+	i = codec.Array(d, b, i, codec.Compact, 18, &m.DeletingTopics, "DeletingTopics")
+	d.ExpectTopics(len(m.DeletingTopics))
 	for j, list := 0, m.DeletingTopics; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
 			return d.InElement(d.ShortRun(b, i, "TopicId:16"), "DeletingTopics", j)
 		}
-		elem.TopicId = kwire.UUID(b[i:])
+		elem.TopicId = codec.RunAt(b, i, 16).UUID(0)
 		i += 16
 
 		i = d.CompactString(b, i, &elem.TopicName, "TopicName")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "DeletingTopics", j)
@@ -244,7 +234,7 @@ func (m *ShareGroupStatePartitionMetadataValue) decode(d *codec.Decoder, b []byt
 }
 
 func (m *ShareGroupStatePartitionMetadataValueTopicPartitionsInfo) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
 	b = codec.AppendCompactInt32s(b, m.Partitions)
 	return e.UnknownTags(b, m.UnknownTags)
@@ -254,7 +244,7 @@ func (m *ShareGroupStatePartitionMetadataValueTopicPartitionsInfo) decode(d *cod
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
-	m.TopicId = kwire.UUID(b[i:])
+	m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 	i += 16
 
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")

@@ -3,8 +3,6 @@
 package groupcoordinator
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -139,18 +137,24 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) EncodedSize(version int16) (i
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *StreamsGroupCurrentMemberAssignmentValue) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupCurrentMemberAssignmentValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *StreamsGroupCurrentMemberAssignmentValue) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupCurrentMemberAssignmentValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs streamsGroupCurrentMemberAssignmentValueSlabs
+	*m = StreamsGroupCurrentMemberAssignmentValue{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &streamsGroupCurrentMemberAssignmentValueInfo, version)
 }
@@ -182,10 +186,10 @@ type streamsGroupCurrentMemberAssignmentValueSlabs struct {
 // encode appends m to b, and records the first error in e.
 func (m *StreamsGroupCurrentMemberAssignmentValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 9)
-	p := b[len(b)-9:]
-	binary.BigEndian.PutUint32(p, uint32(m.MemberEpoch))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.PreviousMemberEpoch))
-	p[8] = byte(m.State)
+	p := codec.LastRun(b, 9)
+	p.PutInt32(0, m.MemberEpoch)
+	p.PutInt32(4, m.PreviousMemberEpoch)
+	p.PutInt8(8, m.State)
 
 	b = codec.AppendCompactLen(b, len(m.ActiveTasks))
 	for j := range m.ActiveTasks {
@@ -232,86 +236,50 @@ func (m *StreamsGroupCurrentMemberAssignmentValue) encode(e *codec.Encoder, b []
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupCurrentMemberAssignmentValueSlabs) int {
 	m.MemberEpoch, i = d.Int32(b, i, "MemberEpoch")
 	m.PreviousMemberEpoch, i = d.Int32(b, i, "PreviousMemberEpoch")
 	m.State, i = d.Int8(b, i, "State")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasks") // checks that the input has 3+ bytes per element
-	if n > cap(m.ActiveTasks) || m.ActiveTasks == nil {
-		m.ActiveTasks = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
-	} else if n > len(m.ActiveTasks) {
-		clear(m.ActiveTasks[len(m.ActiveTasks):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.ActiveTasks = m.ActiveTasks[:n]
+	i = codec.Array(d, b, i, codec.Compact, 3, &m.ActiveTasks, "ActiveTasks")
 	for j := range m.ActiveTasks {
 		if i = m.ActiveTasks[j].decode(d, b, i, version, slabs, len(m.ActiveTasks)-j); i < 0 {
 			return d.InElement(i, "ActiveTasks", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasks") // checks that the input has 3+ bytes per element
-	if n > cap(m.StandbyTasks) || m.StandbyTasks == nil {
-		m.StandbyTasks = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
-	} else if n > len(m.StandbyTasks) {
-		clear(m.StandbyTasks[len(m.StandbyTasks):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.StandbyTasks = m.StandbyTasks[:n]
+	i = codec.Array(d, b, i, codec.Compact, 3, &m.StandbyTasks, "StandbyTasks")
 	for j := range m.StandbyTasks {
 		if i = m.StandbyTasks[j].decode(d, b, i, version, slabs, len(m.StandbyTasks)-j); i < 0 {
 			return d.InElement(i, "StandbyTasks", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasks") // checks that the input has 3+ bytes per element
-	if n > cap(m.WarmupTasks) || m.WarmupTasks == nil {
-		m.WarmupTasks = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
-	} else if n > len(m.WarmupTasks) {
-		clear(m.WarmupTasks[len(m.WarmupTasks):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.WarmupTasks = m.WarmupTasks[:n]
+	i = codec.Array(d, b, i, codec.Compact, 3, &m.WarmupTasks, "WarmupTasks")
 	for j := range m.WarmupTasks {
 		if i = m.WarmupTasks[j].decode(d, b, i, version, slabs, len(m.WarmupTasks)-j); i < 0 {
 			return d.InElement(i, "WarmupTasks", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasksPendingRevocation") // checks that the input has 3+ bytes per element
-	if n > cap(m.ActiveTasksPendingRevocation) || m.ActiveTasksPendingRevocation == nil {
-		m.ActiveTasksPendingRevocation = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
-	} else if n > len(m.ActiveTasksPendingRevocation) {
-		clear(m.ActiveTasksPendingRevocation[len(m.ActiveTasksPendingRevocation):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.ActiveTasksPendingRevocation = m.ActiveTasksPendingRevocation[:n]
+	i = codec.Array(d, b, i, codec.Compact, 3, &m.ActiveTasksPendingRevocation, "ActiveTasksPendingRevocation")
 	for j := range m.ActiveTasksPendingRevocation {
 		if i = m.ActiveTasksPendingRevocation[j].decode(d, b, i, version, slabs, len(m.ActiveTasksPendingRevocation)-j); i < 0 {
 			return d.InElement(i, "ActiveTasksPendingRevocation", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasksPendingRevocation") // checks that the input has 3+ bytes per element
-	if n > cap(m.StandbyTasksPendingRevocation) || m.StandbyTasksPendingRevocation == nil {
-		m.StandbyTasksPendingRevocation = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
-	} else if n > len(m.StandbyTasksPendingRevocation) {
-		clear(m.StandbyTasksPendingRevocation[len(m.StandbyTasksPendingRevocation):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.StandbyTasksPendingRevocation = m.StandbyTasksPendingRevocation[:n]
+	i = codec.Array(d, b, i, codec.Compact, 3, &m.StandbyTasksPendingRevocation, "StandbyTasksPendingRevocation")
 	for j := range m.StandbyTasksPendingRevocation {
 		if i = m.StandbyTasksPendingRevocation[j].decode(d, b, i, version, slabs, len(m.StandbyTasksPendingRevocation)-j); i < 0 {
 			return d.InElement(i, "StandbyTasksPendingRevocation", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasksPendingRevocation") // checks that the input has 3+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.WarmupTasksPendingRevocation) || m.WarmupTasksPendingRevocation == nil {
-		m.WarmupTasksPendingRevocation = make([]StreamsGroupCurrentMemberAssignmentValueTaskIds, n)
-	} else if n > len(m.WarmupTasksPendingRevocation) {
-		clear(m.WarmupTasksPendingRevocation[len(m.WarmupTasksPendingRevocation):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.WarmupTasksPendingRevocation = m.WarmupTasksPendingRevocation[:n]
+	i = codec.Array(d, b, i, codec.Compact, 3, &m.WarmupTasksPendingRevocation, "WarmupTasksPendingRevocation")
+	d.ExpectTopics(len(m.WarmupTasksPendingRevocation))
 	for j := range m.WarmupTasksPendingRevocation {
 		if i = m.WarmupTasksPendingRevocation[j].decode(d, b, i, version, slabs, len(m.WarmupTasksPendingRevocation)-j); i < 0 {
 			return d.InElement(i, "WarmupTasksPendingRevocation", j)
@@ -353,33 +321,27 @@ func (m *StreamsGroupCurrentMemberAssignmentValueTaskIds) decode(d *codec.Decode
 	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
 	i = d.CompactInt32s(b, i, &m.Partitions, &slabs.int32s, 2*remaining, "Partitions")
 
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.AssignmentEpochs = []int32{}
+	m.AssignmentEpochs = []int32{}
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs, remaining)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *StreamsGroupCurrentMemberAssignmentValueTaskIds) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupCurrentMemberAssignmentValueSlabs, remaining int) int {
-	var found [1]bool
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
-			found[0], i = true, t.Start
+			i = t.Start
+			m.AssignmentEpochs = nil
 			i = codec.Ints(d, t.Bytes, i, codec.Compact|codec.Nullable, &m.AssignmentEpochs, &slabs.int32s, 2*remaining, "AssignmentEpochs")
 			t.Done(i, "AssignmentEpochs")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
-	}
-
-	if !found[0] {
-		m.AssignmentEpochs = []int32{}
 	}
 	return t.End(d)
 }

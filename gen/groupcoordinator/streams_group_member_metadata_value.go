@@ -3,8 +3,6 @@
 package groupcoordinator
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -159,17 +157,23 @@ func (m *StreamsGroupMemberMetadataValue) EncodedSize(version int16) (int, error
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *StreamsGroupMemberMetadataValue) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupMemberMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *StreamsGroupMemberMetadataValue) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupMemberMetadataValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = StreamsGroupMemberMetadataValue{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &streamsGroupMemberMetadataValueInfo, version)
 }
@@ -206,9 +210,9 @@ func (m *StreamsGroupMemberMetadataValue) encode(e *codec.Encoder, b []byte, ver
 	b = append(e.CompactStringLen(b, len(m.ClientHost), "ClientHost"), m.ClientHost...)
 
 	b = codec.Extend(b, 8)
-	p := b[len(b)-8:]
-	binary.BigEndian.PutUint32(p, uint32(m.RebalanceTimeoutMs))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.TopologyEpoch))
+	p := codec.LastRun(b, 8)
+	p.PutInt32(0, m.RebalanceTimeoutMs)
+	p.PutInt32(4, m.TopologyEpoch)
 
 	b = append(e.CompactStringLen(b, len(m.ProcessId), "ProcessId"), m.ProcessId...)
 	if m.UserEndpoint == nil {
@@ -234,7 +238,7 @@ func (m *StreamsGroupMemberMetadataValue) encode(e *codec.Encoder, b []byte, ver
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupMemberMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	var present bool
@@ -245,25 +249,17 @@ func (m *StreamsGroupMemberMetadataValue) decode(d *codec.Decoder, b []byte, i i
 	m.RebalanceTimeoutMs, i = d.Int32(b, i, "RebalanceTimeoutMs")
 	m.TopologyEpoch, i = d.Int32(b, i, "TopologyEpoch")
 	i = d.CompactString(b, i, &m.ProcessId, "ProcessId")
-	if present, i = d.Present(b, i, "UserEndpoint"); !present {
-		m.UserEndpoint = nil
-	} else {
-		if m.UserEndpoint == nil {
-			m.UserEndpoint = new(StreamsGroupMemberMetadataValueEndpoint)
-		}
+	if present, i = d.Present(b, i, "UserEndpoint"); present {
+		m.UserEndpoint = codec.NewAlone[StreamsGroupMemberMetadataValueEndpoint](d)
 		i = d.InField(m.UserEndpoint.decode(d, b, i, version), "UserEndpoint")
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ClientTags") // checks that the input has 3+ bytes per element
-	if n > cap(m.ClientTags) || m.ClientTags == nil {
-		m.ClientTags = make([]StreamsGroupMemberMetadataValueKeyValue, n)
-	}
-	m.ClientTags = m.ClientTags[:n]
+	i = codec.Array(d, b, i, codec.Compact, 3, &m.ClientTags, "ClientTags")
 	for j, list := 0, m.ClientTags; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Key, "Key")
 		i = d.CompactString(b, i, &elem.Value, "Value")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "ClientTags", j)
@@ -275,7 +271,7 @@ func (m *StreamsGroupMemberMetadataValue) decode(d *codec.Decoder, b []byte, i i
 
 func (m *StreamsGroupMemberMetadataValueEndpoint) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.String(b, codec.Compact, m.Host, "Host")
-	b = binary.BigEndian.AppendUint16(b, m.Port)
+	b = codec.AppendUint16(b, m.Port)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

@@ -3,8 +3,6 @@
 package groupcoordinator
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -129,17 +127,23 @@ func (m *StreamsGroupMetadataValue) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *StreamsGroupMetadataValue) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *StreamsGroupMetadataValue) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupMetadataValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = StreamsGroupMetadataValue{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &streamsGroupMetadataValueInfo, version)
 }
@@ -159,9 +163,9 @@ func (m *StreamsGroupMetadataValueLastAssignmentConfig) SetDefaults() {
 // encode appends m to b, and records the first error in e.
 func (m *StreamsGroupMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
-	p := b[len(b)-12:]
-	binary.BigEndian.PutUint32(p, uint32(m.Epoch))
-	binary.BigEndian.PutUint64(p[4:], uint64(m.MetadataHash))
+	p := codec.LastRun(b, 12)
+	p.PutInt32(0, m.Epoch)
+	p.PutInt64(4, m.MetadataHash)
 
 	if m.ValidatedTopologyEpoch != -1 || m.LastAssignmentConfigs == nil || len(m.LastAssignmentConfigs) != 0 || m.StoredDescriptionTopologyEpoch != -1 || m.FailedDescriptionTopologyEpoch != -1 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
@@ -189,7 +193,7 @@ func (m *StreamsGroupMetadataValue) encodeTags(e *codec.Encoder, b []byte, versi
 	var start int
 	if m.ValidatedTopologyEpoch != -1 {
 		b, start = e.BeginTag(b, 0)
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ValidatedTopologyEpoch))
+		b = codec.AppendInt32(b, m.ValidatedTopologyEpoch)
 		b = e.EndTag(b, start)
 	}
 	if m.LastAssignmentConfigs == nil || len(m.LastAssignmentConfigs) != 0 {
@@ -207,59 +211,48 @@ func (m *StreamsGroupMetadataValue) encodeTags(e *codec.Encoder, b []byte, versi
 	}
 	if m.StoredDescriptionTopologyEpoch != -1 {
 		b, start = e.BeginTag(b, 2)
-		b = binary.BigEndian.AppendUint32(b, uint32(m.StoredDescriptionTopologyEpoch))
+		b = codec.AppendInt32(b, m.StoredDescriptionTopologyEpoch)
 		b = e.EndTag(b, start)
 	}
 	if m.FailedDescriptionTopologyEpoch != -1 {
 		b, start = e.BeginTag(b, 3)
-		b = binary.BigEndian.AppendUint32(b, uint32(m.FailedDescriptionTopologyEpoch))
+		b = codec.AppendInt32(b, m.FailedDescriptionTopologyEpoch)
 		b = e.EndTag(b, start)
 	}
 	// Unknown tags come last, and must be 4 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 4)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Epoch, i = d.Int32(b, i, "Epoch")
 	m.MetadataHash, i = d.Int64(b, i, "MetadataHash")
 
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.ValidatedTopologyEpoch = -1
-		m.LastAssignmentConfigs = []StreamsGroupMetadataValueLastAssignmentConfig{}
-		m.StoredDescriptionTopologyEpoch = -1
-		m.FailedDescriptionTopologyEpoch = -1
+	m.ValidatedTopologyEpoch = -1
+	m.LastAssignmentConfigs = []StreamsGroupMetadataValueLastAssignmentConfig{}
+	m.StoredDescriptionTopologyEpoch = -1
+	m.FailedDescriptionTopologyEpoch = -1
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *StreamsGroupMetadataValue) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
-	var found [4]bool
-	var n int
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
-			found[0], i = true, t.Start
+			i = t.Start
 			m.ValidatedTopologyEpoch, i = d.Int32(t.Bytes, i, "ValidatedTopologyEpoch")
 			t.Done(i, "ValidatedTopologyEpoch")
 		case 1:
-			found[1], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact|codec.Nullable, 3, "LastAssignmentConfigs") // checks that the input has 3+ bytes per element
-			if n < 0 {
-				m.LastAssignmentConfigs = nil
-			} else {
-				if n > cap(m.LastAssignmentConfigs) || m.LastAssignmentConfigs == nil {
-					m.LastAssignmentConfigs = make([]StreamsGroupMetadataValueLastAssignmentConfig, n)
-				}
-				m.LastAssignmentConfigs = m.LastAssignmentConfigs[:n]
-			}
+			i = t.Start
+			m.LastAssignmentConfigs = nil
+			i = codec.Array(d, t.Bytes, i, codec.Compact|codec.Nullable, 3, &m.LastAssignmentConfigs, "LastAssignmentConfigs")
 			for j := range m.LastAssignmentConfigs {
 				if i = m.LastAssignmentConfigs[j].decode(d, t.Bytes, i, version); i < 0 {
 					return d.InElement(i, "LastAssignmentConfigs", j)
@@ -267,29 +260,16 @@ func (m *StreamsGroupMetadataValue) decodeTags(d *codec.Decoder, b []byte, i int
 			}
 			t.Done(i, "LastAssignmentConfigs")
 		case 2:
-			found[2], i = true, t.Start
+			i = t.Start
 			m.StoredDescriptionTopologyEpoch, i = d.Int32(t.Bytes, i, "StoredDescriptionTopologyEpoch")
 			t.Done(i, "StoredDescriptionTopologyEpoch")
 		case 3:
-			found[3], i = true, t.Start
+			i = t.Start
 			m.FailedDescriptionTopologyEpoch, i = d.Int32(t.Bytes, i, "FailedDescriptionTopologyEpoch")
 			t.Done(i, "FailedDescriptionTopologyEpoch")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
-	}
-
-	if !found[0] {
-		m.ValidatedTopologyEpoch = -1
-	}
-	if !found[1] {
-		m.LastAssignmentConfigs = []StreamsGroupMetadataValueLastAssignmentConfig{}
-	}
-	if !found[2] {
-		m.StoredDescriptionTopologyEpoch = -1
-	}
-	if !found[3] {
-		m.FailedDescriptionTopologyEpoch = -1
 	}
 	return t.End(d)
 }

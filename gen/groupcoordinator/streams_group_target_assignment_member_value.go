@@ -94,18 +94,24 @@ func (m *StreamsGroupTargetAssignmentMemberValue) EncodedSize(version int16) (in
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *StreamsGroupTargetAssignmentMemberValue) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupTargetAssignmentMemberValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *StreamsGroupTargetAssignmentMemberValue) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupTargetAssignmentMemberValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs streamsGroupTargetAssignmentMemberValueSlabs
+	*m = StreamsGroupTargetAssignmentMemberValue{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &streamsGroupTargetAssignmentMemberValueInfo, version)
 }
@@ -154,43 +160,25 @@ func (m *StreamsGroupTargetAssignmentMemberValue) encode(e *codec.Encoder, b []b
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupTargetAssignmentMemberValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTargetAssignmentMemberValueSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasks") // checks that the input has 3+ bytes per element
-	if n > cap(m.ActiveTasks) || m.ActiveTasks == nil {
-		m.ActiveTasks = make([]StreamsGroupTargetAssignmentMemberValueTaskIds, n)
-	} else if n > len(m.ActiveTasks) {
-		clear(m.ActiveTasks[len(m.ActiveTasks):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.ActiveTasks = m.ActiveTasks[:n]
+	i = codec.Array(d, b, i, codec.Compact, 3, &m.ActiveTasks, "ActiveTasks")
 	for j := range m.ActiveTasks {
 		if i = m.ActiveTasks[j].decode(d, b, i, version, slabs, len(m.ActiveTasks)-j); i < 0 {
 			return d.InElement(i, "ActiveTasks", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasks") // checks that the input has 3+ bytes per element
-	if n > cap(m.StandbyTasks) || m.StandbyTasks == nil {
-		m.StandbyTasks = make([]StreamsGroupTargetAssignmentMemberValueTaskIds, n)
-	} else if n > len(m.StandbyTasks) {
-		clear(m.StandbyTasks[len(m.StandbyTasks):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.StandbyTasks = m.StandbyTasks[:n]
+	i = codec.Array(d, b, i, codec.Compact, 3, &m.StandbyTasks, "StandbyTasks")
 	for j := range m.StandbyTasks {
 		if i = m.StandbyTasks[j].decode(d, b, i, version, slabs, len(m.StandbyTasks)-j); i < 0 {
 			return d.InElement(i, "StandbyTasks", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasks") // checks that the input has 3+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.WarmupTasks) || m.WarmupTasks == nil {
-		m.WarmupTasks = make([]StreamsGroupTargetAssignmentMemberValueTaskIds, n)
-	} else if n > len(m.WarmupTasks) {
-		clear(m.WarmupTasks[len(m.WarmupTasks):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.WarmupTasks = m.WarmupTasks[:n]
+	i = codec.Array(d, b, i, codec.Compact, 3, &m.WarmupTasks, "WarmupTasks")
+	d.ExpectTopics(len(m.WarmupTasks))
 	for j := range m.WarmupTasks {
 		if i = m.WarmupTasks[j].decode(d, b, i, version, slabs, len(m.WarmupTasks)-j); i < 0 {
 			return d.InElement(i, "WarmupTasks", j)

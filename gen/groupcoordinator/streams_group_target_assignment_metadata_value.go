@@ -3,8 +3,6 @@
 package groupcoordinator
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -75,23 +73,29 @@ func (m *StreamsGroupTargetAssignmentMetadataValue) EncodedSize(version int16) (
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *StreamsGroupTargetAssignmentMetadataValue) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupTargetAssignmentMetadataValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *StreamsGroupTargetAssignmentMetadataValue) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupTargetAssignmentMetadataValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = StreamsGroupTargetAssignmentMetadataValue{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &streamsGroupTargetAssignmentMetadataValueInfo, version)
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *StreamsGroupTargetAssignmentMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.AssignmentEpoch))
+	b = codec.AppendInt32(b, m.AssignmentEpoch)
 
 	if m.AssignmentTimestamp != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
@@ -110,45 +114,37 @@ func (m *StreamsGroupTargetAssignmentMetadataValue) encodeTags(e *codec.Encoder,
 	var start int
 	if m.AssignmentTimestamp != 0 {
 		b, start = e.BeginTag(b, 0)
-		b = binary.BigEndian.AppendUint64(b, uint64(m.AssignmentTimestamp))
+		b = codec.AppendInt64(b, m.AssignmentTimestamp)
 		b = e.EndTag(b, start)
 	}
 	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupTargetAssignmentMetadataValue) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.AssignmentEpoch, i = d.Int32(b, i, "AssignmentEpoch")
 
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.AssignmentTimestamp = 0
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *StreamsGroupTargetAssignmentMetadataValue) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
-	var found [1]bool
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
-			found[0], i = true, t.Start
+			i = t.Start
 			m.AssignmentTimestamp, i = d.Int64(t.Bytes, i, "AssignmentTimestamp")
 			t.Done(i, "AssignmentTimestamp")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
-	}
-
-	if !found[0] {
-		m.AssignmentTimestamp = 0
 	}
 	return t.End(d)
 }

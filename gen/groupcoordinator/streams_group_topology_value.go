@@ -3,8 +3,6 @@
 package groupcoordinator
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -170,18 +168,24 @@ func (m *StreamsGroupTopologyValue) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *StreamsGroupTopologyValue) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupTopologyValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *StreamsGroupTopologyValue) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupTopologyValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs streamsGroupTopologyValueSlabs
+	*m = StreamsGroupTopologyValue{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &streamsGroupTopologyValueInfo, version)
 }
@@ -232,16 +236,16 @@ func (m *StreamsGroupTopologyValueTopicInfo) SetDefaults() { *m = StreamsGroupTo
 // streamsGroupTopologyValueSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type streamsGroupTopologyValueSlabs struct {
-	int16s                                        codec.Slab[int16]
-	streamsGroupTopologyValueCopartitionGroupList codec.Slab[StreamsGroupTopologyValueCopartitionGroup]
-	streamsGroupTopologyValueTopicConfigList      codec.Slab[StreamsGroupTopologyValueTopicConfig]
-	streamsGroupTopologyValueTopicInfoList        codec.Slab[StreamsGroupTopologyValueTopicInfo]
-	strings                                       codec.Slab[string]
+	CopartitionGroup codec.Slab[StreamsGroupTopologyValueCopartitionGroup]
+	TopicConfig      codec.Slab[StreamsGroupTopologyValueTopicConfig]
+	TopicInfo        codec.Slab[StreamsGroupTopologyValueTopicInfo]
+	int16s           codec.Slab[int16]
+	strings          codec.Slab[string]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *StreamsGroupTopologyValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.Epoch))
+	b = codec.AppendInt32(b, m.Epoch)
 
 	b = codec.AppendCompactLen(b, len(m.Subtopologies))
 	for j := range m.Subtopologies {
@@ -253,18 +257,12 @@ func (m *StreamsGroupTopologyValue) encode(e *codec.Encoder, b []byte, version i
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupTopologyValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyValueSlabs) int {
 	m.Epoch, i = d.Int32(b, i, "Epoch")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Subtopologies") // checks that the input has 8+ bytes per element
-	if n > cap(m.Subtopologies) || m.Subtopologies == nil {
-		m.Subtopologies = codec.MakeOuter[StreamsGroupTopologyValueSubtopology](n, &slabs.streamsGroupTopologyValueTopicInfoList)
-	} else if n > len(m.Subtopologies) {
-		clear(m.Subtopologies[len(m.Subtopologies):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Subtopologies = m.Subtopologies[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 8, &m.Subtopologies, &slabs.TopicInfo, "Subtopologies")
 	for j := range m.Subtopologies {
 		if i = m.Subtopologies[j].decode(d, b, i, version, slabs, len(m.Subtopologies)-j); i < 0 {
 			return d.InElement(i, "Subtopologies", j)
@@ -322,13 +320,7 @@ func (m *StreamsGroupTopologyValueSubtopology) decode(d *codec.Decoder, b []byte
 	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 3*remaining, "SourceTopics")
 	i = d.Strings(b, i, codec.Compact, &m.SourceTopicRegex, &slabs.strings, 3*remaining, "SourceTopicRegex")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "StateChangelogTopics") // checks that the input has 9+ bytes per element
-	if n > cap(m.StateChangelogTopics) || m.StateChangelogTopics == nil {
-		m.StateChangelogTopics = slabs.streamsGroupTopologyValueTopicInfoList.Make(n, 2*remaining, (len(b)-i)/9)
-	} else if n > len(m.StateChangelogTopics) {
-		clear(m.StateChangelogTopics[len(m.StateChangelogTopics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.StateChangelogTopics = m.StateChangelogTopics[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 9, &m.StateChangelogTopics, &slabs.TopicInfo, 2*remaining, "StateChangelogTopics")
 	stateChangelogTopicsLeft := codec.Groups(remaining, len(m.StateChangelogTopics))
 	for j := range m.StateChangelogTopics {
 		if i = m.StateChangelogTopics[j].decode(d, b, i, version, slabs, stateChangelogTopicsLeft-j); i < 0 {
@@ -338,13 +330,7 @@ func (m *StreamsGroupTopologyValueSubtopology) decode(d *codec.Decoder, b []byte
 
 	i = d.Strings(b, i, codec.Compact, &m.RepartitionSinkTopics, &slabs.strings, 3*remaining, "RepartitionSinkTopics")
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "RepartitionSourceTopics") // checks that the input has 9+ bytes per element
-	if n > cap(m.RepartitionSourceTopics) || m.RepartitionSourceTopics == nil {
-		m.RepartitionSourceTopics = slabs.streamsGroupTopologyValueTopicInfoList.Make(n, 2*remaining, (len(b)-i)/9)
-	} else if n > len(m.RepartitionSourceTopics) {
-		clear(m.RepartitionSourceTopics[len(m.RepartitionSourceTopics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.RepartitionSourceTopics = m.RepartitionSourceTopics[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 9, &m.RepartitionSourceTopics, &slabs.TopicInfo, 2*remaining, "RepartitionSourceTopics")
 	repartitionSourceTopicsLeft := codec.Groups(remaining, len(m.RepartitionSourceTopics))
 	for j := range m.RepartitionSourceTopics {
 		if i = m.RepartitionSourceTopics[j].decode(d, b, i, version, slabs, repartitionSourceTopicsLeft-j); i < 0 {
@@ -352,20 +338,14 @@ func (m *StreamsGroupTopologyValueSubtopology) decode(d *codec.Decoder, b []byte
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 4, "CopartitionGroups") // checks that the input has 4+ bytes per element
-	if n > cap(m.CopartitionGroups) || m.CopartitionGroups == nil {
-		m.CopartitionGroups = slabs.streamsGroupTopologyValueCopartitionGroupList.Make(n, remaining, (len(b)-i)/4)
-	} else if n > len(m.CopartitionGroups) {
-		clear(m.CopartitionGroups[len(m.CopartitionGroups):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.CopartitionGroups = m.CopartitionGroups[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 4, &m.CopartitionGroups, &slabs.CopartitionGroup, remaining, "CopartitionGroups")
 	copartitionGroupsLeft := codec.Groups(remaining, len(m.CopartitionGroups))
 	for j, list := 0, m.CopartitionGroups; j < len(list); j++ {
 		elem := &list[j]
 		i = codec.Ints(d, b, i, codec.Compact, &elem.SourceTopics, &slabs.int16s, 3*(copartitionGroupsLeft-j), "SourceTopics")
 		i = codec.Ints(d, b, i, codec.Compact, &elem.SourceTopicRegex, &slabs.int16s, 3*(copartitionGroupsLeft-j), "SourceTopicRegex")
 		i = codec.Ints(d, b, i, codec.Compact, &elem.RepartitionSourceTopics, &slabs.int16s, 3*(copartitionGroupsLeft-j), "RepartitionSourceTopics")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "CopartitionGroups", j)
@@ -379,9 +359,9 @@ func (m *StreamsGroupTopologyValueTopicInfo) encode(e *codec.Encoder, b []byte, 
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.Partitions))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ReplicationFactor))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.Partitions)
+	p.PutInt16(4, m.ReplicationFactor)
 
 	b = codec.AppendCompactLen(b, len(m.TopicConfigs))
 	if e.Failed() {
@@ -406,21 +386,17 @@ func (m *StreamsGroupTopologyValueTopicInfo) decode(d *codec.Decoder, b []byte, 
 	if i < 0 || len(b)-i < 6 {
 		return d.ShortRun(b, i, "Partitions:4 ReplicationFactor:2")
 	}
-	p := b[i : i+6]
-	m.Partitions = int32(binary.BigEndian.Uint32(p))
-	m.ReplicationFactor = int16(binary.BigEndian.Uint16(p[4:]))
+	p := codec.RunAt(b, i, 6)
+	m.Partitions = p.Int32(0)
+	m.ReplicationFactor = p.Int16(4)
 	i += 6
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "TopicConfigs") // checks that the input has 3+ bytes per element
-	if n > cap(m.TopicConfigs) || m.TopicConfigs == nil {
-		m.TopicConfigs = slabs.streamsGroupTopologyValueTopicConfigList.Make(n, remaining, (len(b)-i)/3)
-	}
-	m.TopicConfigs = m.TopicConfigs[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 3, &m.TopicConfigs, &slabs.TopicConfig, remaining, "TopicConfigs")
 	for j, list := 0, m.TopicConfigs; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Key, "key")
 		i = d.CompactString(b, i, &elem.Value, "value")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "TopicConfigs", j)

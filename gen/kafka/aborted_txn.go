@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -71,15 +69,21 @@ func (m *AbortedTxn) Encode(dst []byte, version int16) ([]byte, error) {
 func (m *AbortedTxn) EncodedSize(version int16) (int, error) { return codec.EncodedSize(m, version) }
 
 // Decode replaces m with the message in src. See [kwire.Message].
-func (m *AbortedTxn) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
+func (m *AbortedTxn) Decode(src []byte, version int16) error { return m.DecodeIn(nil, src, version, 0) }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AbortedTxn) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *AbortedTxn) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&abortedTxnInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = AbortedTxn{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &abortedTxnInfo, version)
 }
@@ -87,16 +91,16 @@ func (m *AbortedTxn) DecodeWith(src []byte, version int16, flags kwire.DecodeFla
 // encode appends m to b, and records the first error in e.
 func (m *AbortedTxn) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 32)
-	p := b[len(b)-32:]
-	binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
-	binary.BigEndian.PutUint64(p[8:], uint64(m.FirstOffset))
-	binary.BigEndian.PutUint64(p[16:], uint64(m.LastOffset))
-	binary.BigEndian.PutUint64(p[24:], uint64(m.LastStableOffset))
+	p := codec.LastRun(b, 32)
+	p.PutInt64(0, m.ProducerId)
+	p.PutInt64(8, m.FirstOffset)
+	p.PutInt64(16, m.LastOffset)
+	p.PutInt64(24, m.LastStableOffset)
 
 	return b
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AbortedTxn) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ProducerId, i = d.Int64(b, i, "ProducerId")

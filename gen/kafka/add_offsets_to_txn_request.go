@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -94,17 +92,23 @@ func (m *AddOffsetsToTxnRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *AddOffsetsToTxnRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AddOffsetsToTxnRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *AddOffsetsToTxnRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&addOffsetsToTxnRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = AddOffsetsToTxnRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &addOffsetsToTxnRequestInfo, version)
 }
@@ -115,9 +119,9 @@ func (m *AddOffsetsToTxnRequest) encode(e *codec.Encoder, b []byte, version int1
 		b = append(e.ClassicStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
 
 		b = codec.Extend(b, 10)
-		p := b[len(b)-10:]
-		binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
-		binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
+		p := codec.LastRun(b, 10)
+		p.PutInt64(0, m.ProducerId)
+		p.PutInt16(8, m.ProducerEpoch)
 
 		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 		if !m.UnknownTags.IsEmpty() {
@@ -130,15 +134,15 @@ func (m *AddOffsetsToTxnRequest) encode(e *codec.Encoder, b []byte, version int1
 	b = append(e.CompactStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
 
 	b = codec.Extend(b, 10)
-	p := b[len(b)-10:]
-	binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
-	binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
+	p := codec.LastRun(b, 10)
+	p.PutInt64(0, m.ProducerId)
+	p.PutInt16(8, m.ProducerEpoch)
 
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AddOffsetsToTxnRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 3)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -76,16 +74,22 @@ func (m *AddOffsetsToTxnResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *AddOffsetsToTxnResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AddOffsetsToTxnResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *AddOffsetsToTxnResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&addOffsetsToTxnResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = AddOffsetsToTxnResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &addOffsetsToTxnResponseInfo, version)
 }
@@ -94,9 +98,9 @@ func (m *AddOffsetsToTxnResponse) DecodeWith(src []byte, version int16, flags kw
 func (m *AddOffsetsToTxnResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 2 { // not flexible
 		b = codec.Extend(b, 6)
-		p := b[len(b)-6:]
-		binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-		binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+		p := codec.LastRun(b, 6)
+		p.PutInt32(0, m.ThrottleTimeMs)
+		p.PutErrorCode(4, m.ErrorCode)
 
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
@@ -106,14 +110,14 @@ func (m *AddOffsetsToTxnResponse) encode(e *codec.Encoder, b []byte, version int
 
 	// From here on, the version is flexible.
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AddOffsetsToTxnResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 3)

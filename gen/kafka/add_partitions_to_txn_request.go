@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -194,18 +192,24 @@ func (m *AddPartitionsToTxnRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *AddPartitionsToTxnRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AddPartitionsToTxnRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *AddPartitionsToTxnRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&addPartitionsToTxnRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs addPartitionsToTxnRequestSlabs
+	*m = AddPartitionsToTxnRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &addPartitionsToTxnRequestInfo, version)
 }
@@ -244,8 +248,8 @@ func (m *AddPartitionsToTxnRequestTopic) SetDefaults() { *m = AddPartitionsToTxn
 // addPartitionsToTxnRequestSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type addPartitionsToTxnRequestSlabs struct {
-	addPartitionsToTxnRequestTopicList codec.Slab[AddPartitionsToTxnRequestTopic]
-	int32s                             codec.Slab[int32]
+	Topic  codec.Slab[AddPartitionsToTxnRequestTopic]
+	int32s codec.Slab[int32]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -257,9 +261,9 @@ func (m *AddPartitionsToTxnRequest) encode(e *codec.Encoder, b []byte, version i
 		b = append(e.ClassicStringLen(b, len(m.V3AndBelowTransactionalId), "V3AndBelowTransactionalId"), m.V3AndBelowTransactionalId...)
 
 		b = codec.Extend(b, 10)
-		p := b[len(b)-10:]
-		binary.BigEndian.PutUint64(p, uint64(m.V3AndBelowProducerId))
-		binary.BigEndian.PutUint16(p[8:], uint16(m.V3AndBelowProducerEpoch))
+		p := codec.LastRun(b, 10)
+		p.PutInt64(0, m.V3AndBelowProducerId)
+		p.PutInt16(8, m.V3AndBelowProducerEpoch)
 
 		b = codec.AppendClassicLen(b, len(m.V3AndBelowTopics))
 		if e.Failed() {
@@ -305,9 +309,9 @@ func (m *AddPartitionsToTxnRequest) encode(e *codec.Encoder, b []byte, version i
 		b = append(e.CompactStringLen(b, len(m.V3AndBelowTransactionalId), "V3AndBelowTransactionalId"), m.V3AndBelowTransactionalId...)
 
 		b = codec.Extend(b, 10)
-		p := b[len(b)-10:]
-		binary.BigEndian.PutUint64(p, uint64(m.V3AndBelowProducerId))
-		binary.BigEndian.PutUint16(p[8:], uint16(m.V3AndBelowProducerEpoch))
+		p := codec.LastRun(b, 10)
+		p.PutInt64(0, m.V3AndBelowProducerId)
+		p.PutInt16(8, m.V3AndBelowProducerEpoch)
 
 		b = codec.AppendCompactLen(b, len(m.V3AndBelowTopics))
 		if e.Failed() {
@@ -323,43 +327,24 @@ func (m *AddPartitionsToTxnRequest) encode(e *codec.Encoder, b []byte, version i
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AddPartitionsToTxnRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnRequestSlabs) int {
 	form := codec.FormOf(version >= 3)
-	var n int
 	if version >= 4 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "Transactions") // checks that the input has 14+ bytes per element
-		if n > cap(m.Transactions) || m.Transactions == nil {
-			m.Transactions = codec.MakeOuter[AddPartitionsToTxnRequestTransaction](n, &slabs.addPartitionsToTxnRequestTopicList)
-		} else if n > len(m.Transactions) {
-			clear(m.Transactions[len(m.Transactions):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.Transactions = m.Transactions[:n]
+		i = codec.OuterArray(d, b, i, codec.Compact, 14, &m.Transactions, &slabs.Topic, "Transactions")
 		for j := range m.Transactions {
 			if i = m.Transactions[j].decode(d, b, i, version, slabs, len(m.Transactions)-j); i < 0 {
 				return d.InElement(i, "Transactions", j)
 			}
 		}
-
-		m.V3AndBelowTransactionalId = ""
-		m.V3AndBelowProducerId = 0
-		m.V3AndBelowProducerEpoch = 0
-		m.V3AndBelowTopics = nil
 	} else {
-		m.Transactions = nil
 		i = d.String(b, i, form, &m.V3AndBelowTransactionalId, "V3AndBelowTransactionalId")
 		m.V3AndBelowProducerId, i = d.Int64(b, i, "V3AndBelowProducerId")
 		m.V3AndBelowProducerEpoch, i = d.Int16(b, i, "V3AndBelowProducerEpoch")
 
-		n, i = d.ArrayLen(b, i, form, 3, "V3AndBelowTopics") // checks that the input has 3+ bytes per element
-		d.ExpectTopics(n)
-		if n > cap(m.V3AndBelowTopics) || m.V3AndBelowTopics == nil {
-			m.V3AndBelowTopics = make([]AddPartitionsToTxnRequestTopic, n)
-		} else if n > len(m.V3AndBelowTopics) {
-			clear(m.V3AndBelowTopics[len(m.V3AndBelowTopics):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.V3AndBelowTopics = m.V3AndBelowTopics[:n]
+		i = codec.Array(d, b, i, form, 3, &m.V3AndBelowTopics, "V3AndBelowTopics")
+		d.ExpectTopics(len(m.V3AndBelowTopics))
 		if version <= 2 { // not flexible
 			for j := range m.V3AndBelowTopics {
 				if i = m.V3AndBelowTopics[j].decodeClassic(d, b, i, version, slabs, len(m.V3AndBelowTopics)-j); i < 0 {
@@ -382,10 +367,10 @@ func (m *AddPartitionsToTxnRequestTransaction) encode(e *codec.Encoder, b []byte
 	b = append(e.CompactStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
 
 	b = codec.Extend(b, 11)
-	p := b[len(b)-11:]
-	binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
-	binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
-	p[10] = codec.BoolByte(m.VerifyOnly)
+	p := codec.LastRun(b, 11)
+	p.PutInt64(0, m.ProducerId)
+	p.PutInt16(8, m.ProducerEpoch)
+	p.PutBool(10, m.VerifyOnly)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
@@ -406,19 +391,13 @@ func (m *AddPartitionsToTxnRequestTransaction) decode(d *codec.Decoder, b []byte
 	if i < 0 || len(b)-i < 11 {
 		return d.ShortRun(b, i, "ProducerId:8 ProducerEpoch:2 VerifyOnly:1")
 	}
-	p := b[i : i+11]
-	m.ProducerId = int64(binary.BigEndian.Uint64(p))
-	m.ProducerEpoch = int16(binary.BigEndian.Uint16(p[8:]))
-	m.VerifyOnly = p[10] != 0
+	p := codec.RunAt(b, i, 11)
+	m.ProducerId = p.Int64(0)
+	m.ProducerEpoch = p.Int16(8)
+	m.VerifyOnly = p.Bool(10)
 	i += 11
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.addPartitionsToTxnRequestTopicList.Make(n, remaining, (len(b)-i)/3)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.Topics, &slabs.Topic, remaining, "Topics")
 	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, topicsLeft-j); i < 0 {
@@ -443,7 +422,6 @@ func (m *AddPartitionsToTxnRequestTopic) encodeClassic(e *codec.Encoder, b []byt
 func (m *AddPartitionsToTxnRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 	i = d.ClassicInt32s(b, i, &m.Partitions, &slabs.int32s, remaining, "Partitions")
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 

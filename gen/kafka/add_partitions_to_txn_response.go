@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -179,18 +177,24 @@ func (m *AddPartitionsToTxnResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *AddPartitionsToTxnResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AddPartitionsToTxnResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *AddPartitionsToTxnResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&addPartitionsToTxnResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs addPartitionsToTxnResponseSlabs
+	*m = AddPartitionsToTxnResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &addPartitionsToTxnResponseInfo, version)
 }
@@ -252,14 +256,14 @@ func (m *AddPartitionsToTxnResponsePartitionResult) SetDefaults() {
 // addPartitionsToTxnResponseSlabs batches the allocations of nested slices.
 // See [codec.Slab].
 type addPartitionsToTxnResponseSlabs struct {
-	addPartitionsToTxnResponsePartitionResultList codec.Slab[AddPartitionsToTxnResponsePartitionResult]
-	addPartitionsToTxnResponseTopicResultList     codec.Slab[AddPartitionsToTxnResponseTopicResult]
+	PartitionResult codec.Slab[AddPartitionsToTxnResponsePartitionResult]
+	TopicResult     codec.Slab[AddPartitionsToTxnResponseTopicResult]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *AddPartitionsToTxnResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 2 { // not flexible
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendInt32(b, m.ThrottleTimeMs)
 		if len(m.ResultsByTransaction) != 0 {
 			return e.NotInVersion("ResultsByTransaction")
 		}
@@ -278,10 +282,10 @@ func (m *AddPartitionsToTxnResponse) encode(e *codec.Encoder, b []byte, version 
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	if version >= 4 {
-		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendErrorCode(b, m.ErrorCode)
 
 		b = codec.AppendCompactLen(b, len(m.ResultsByTransaction))
 		for j := range m.ResultsByTransaction {
@@ -309,42 +313,24 @@ func (m *AddPartitionsToTxnResponse) encode(e *codec.Encoder, b []byte, version 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AddPartitionsToTxnResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnResponseSlabs) int {
 	form := codec.FormOf(version >= 3)
-	var n int
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
 	if version >= 4 {
 		m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "ResultsByTransaction") // checks that the input has 3+ bytes per element
-		if n > cap(m.ResultsByTransaction) || m.ResultsByTransaction == nil {
-			m.ResultsByTransaction = codec.MakeOuter[AddPartitionsToTxnResponseResult](n, &slabs.addPartitionsToTxnResponseTopicResultList)
-		} else if n > len(m.ResultsByTransaction) {
-			clear(m.ResultsByTransaction[len(m.ResultsByTransaction):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.ResultsByTransaction = m.ResultsByTransaction[:n]
+		i = codec.OuterArray(d, b, i, codec.Compact, 3, &m.ResultsByTransaction, &slabs.TopicResult, "ResultsByTransaction")
 		for j := range m.ResultsByTransaction {
 			if i = m.ResultsByTransaction[j].decode(d, b, i, version, slabs, len(m.ResultsByTransaction)-j); i < 0 {
 				return d.InElement(i, "ResultsByTransaction", j)
 			}
 		}
-
-		m.ResultsByTopicV3AndBelow = nil
 	} else {
-		m.ErrorCode = 0
-		m.ResultsByTransaction = nil
-
-		n, i = d.ArrayLen(b, i, form, 3, "ResultsByTopicV3AndBelow") // checks that the input has 3+ bytes per element
-		d.ExpectTopics(n)
-		if n > cap(m.ResultsByTopicV3AndBelow) || m.ResultsByTopicV3AndBelow == nil {
-			m.ResultsByTopicV3AndBelow = codec.MakeOuter[AddPartitionsToTxnResponseTopicResult](n, &slabs.addPartitionsToTxnResponsePartitionResultList)
-		} else if n > len(m.ResultsByTopicV3AndBelow) {
-			clear(m.ResultsByTopicV3AndBelow[len(m.ResultsByTopicV3AndBelow):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.ResultsByTopicV3AndBelow = m.ResultsByTopicV3AndBelow[:n]
+		i = codec.OuterArray(d, b, i, form, 3, &m.ResultsByTopicV3AndBelow, &slabs.PartitionResult, "ResultsByTopicV3AndBelow")
+		d.ExpectTopics(len(m.ResultsByTopicV3AndBelow))
 		if version <= 2 { // not flexible
 			for j := range m.ResultsByTopicV3AndBelow {
 				if i = m.ResultsByTopicV3AndBelow[j].decodeClassic(d, b, i, version, slabs, len(m.ResultsByTopicV3AndBelow)-j); i < 0 {
@@ -382,13 +368,7 @@ func (m *AddPartitionsToTxnResponseResult) encode(e *codec.Encoder, b []byte, ve
 func (m *AddPartitionsToTxnResponseResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TransactionalId, "TransactionalId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "TopicResults") // checks that the input has 3+ bytes per element
-	if n > cap(m.TopicResults) || m.TopicResults == nil {
-		m.TopicResults = slabs.addPartitionsToTxnResponseTopicResultList.Make(n, remaining, (len(b)-i)/3)
-	} else if n > len(m.TopicResults) {
-		clear(m.TopicResults[len(m.TopicResults):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.TopicResults = m.TopicResults[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.TopicResults, &slabs.TopicResult, remaining, "TopicResults")
 	topicResultsLeft := codec.Groups(remaining, len(m.TopicResults))
 	for j := range m.TopicResults {
 		if i = m.TopicResults[j].decodeFlexible(d, b, i, version, slabs, topicResultsLeft-j); i < 0 {
@@ -410,9 +390,9 @@ func (m *AddPartitionsToTxnResponseTopicResult) encodeClassic(e *codec.Encoder, 
 	for j, list := 0, m.ResultsByPartition; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 6)
-		p := b[len(b)-6:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint16(p[4:], uint16(elem.PartitionErrorCode))
+		p := codec.LastRun(b, 6)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutErrorCode(4, elem.PartitionErrorCode)
 
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "ResultsByPartition", j)
@@ -429,25 +409,18 @@ func (m *AddPartitionsToTxnResponseTopicResult) encodeClassic(e *codec.Encoder, 
 func (m *AddPartitionsToTxnResponseTopicResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "ResultsByPartition") // checks that the input has 6+ bytes per element
-	if n > cap(m.ResultsByPartition) || m.ResultsByPartition == nil {
-		m.ResultsByPartition = slabs.addPartitionsToTxnResponsePartitionResultList.Make(n, remaining, (len(b)-i)/6)
-	}
-	m.ResultsByPartition = m.ResultsByPartition[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 6, &m.ResultsByPartition, &slabs.PartitionResult, remaining, "ResultsByPartition")
 	for j, list := 0, m.ResultsByPartition; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 6 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 PartitionErrorCode:2"), "ResultsByPartition", j)
 		}
-		p := b[i : i+6]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.PartitionErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+		p := codec.RunAt(b, i, 6)
+		elem.PartitionIndex = p.Int32(0)
+		elem.PartitionErrorCode = p.ErrorCode(4)
 		i += 6
-
-		codec.DropTags(&elem.UnknownTags)
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -462,9 +435,9 @@ func (m *AddPartitionsToTxnResponseTopicResult) encodeFlexible(e *codec.Encoder,
 	for j, list := 0, m.ResultsByPartition; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 6)
-		p := b[len(b)-6:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint16(p[4:], uint16(elem.PartitionErrorCode))
+		p := codec.LastRun(b, 6)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutErrorCode(4, elem.PartitionErrorCode)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -480,22 +453,18 @@ func (m *AddPartitionsToTxnResponseTopicResult) encodeFlexible(e *codec.Encoder,
 func (m *AddPartitionsToTxnResponseTopicResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *addPartitionsToTxnResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "ResultsByPartition") // checks that the input has 7+ bytes per element
-	if n > cap(m.ResultsByPartition) || m.ResultsByPartition == nil {
-		m.ResultsByPartition = slabs.addPartitionsToTxnResponsePartitionResultList.Make(n, remaining, (len(b)-i)/7)
-	}
-	m.ResultsByPartition = m.ResultsByPartition[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 7, &m.ResultsByPartition, &slabs.PartitionResult, remaining, "ResultsByPartition")
 	for j, list := 0, m.ResultsByPartition; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 6 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 PartitionErrorCode:2"), "ResultsByPartition", j)
 		}
-		p := b[i : i+6]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.PartitionErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+		p := codec.RunAt(b, i, 6)
+		elem.PartitionIndex = p.Int32(0)
+		elem.PartitionErrorCode = p.ErrorCode(4)
 		i += 6
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "ResultsByPartition", j)

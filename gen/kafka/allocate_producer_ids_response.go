@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -77,16 +75,22 @@ func (m *AllocateProducerIdsResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *AllocateProducerIdsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AllocateProducerIdsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *AllocateProducerIdsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&allocateProducerIdsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = AllocateProducerIdsResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &allocateProducerIdsResponseInfo, version)
 }
@@ -94,16 +98,16 @@ func (m *AllocateProducerIdsResponse) DecodeWith(src []byte, version int16, flag
 // encode appends m to b, and records the first error in e.
 func (m *AllocateProducerIdsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 18)
-	p := b[len(b)-18:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	binary.BigEndian.PutUint64(p[6:], uint64(m.ProducerIdStart))
-	binary.BigEndian.PutUint32(p[14:], uint32(m.ProducerIdLen))
+	p := codec.LastRun(b, 18)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
+	p.PutInt64(6, m.ProducerIdStart)
+	p.PutInt32(14, m.ProducerIdLen)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AllocateProducerIdsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")

@@ -3,9 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-	"math"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -135,18 +132,24 @@ func (m *AlterClientQuotasRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *AlterClientQuotasRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterClientQuotasRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *AlterClientQuotasRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&alterClientQuotasRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs alterClientQuotasRequestSlabs
+	*m = AlterClientQuotasRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &alterClientQuotasRequestInfo, version)
 }
@@ -187,8 +190,8 @@ func (m *AlterClientQuotasRequestOpData) SetDefaults() { *m = AlterClientQuotasR
 // alterClientQuotasRequestSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type alterClientQuotasRequestSlabs struct {
-	alterClientQuotasRequestEntityDataList codec.Slab[AlterClientQuotasRequestEntityData]
-	alterClientQuotasRequestOpDataList     codec.Slab[AlterClientQuotasRequestOpData]
+	EntityData codec.Slab[AlterClientQuotasRequestEntityData]
+	OpData     codec.Slab[AlterClientQuotasRequestOpData]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -201,7 +204,7 @@ func (m *AlterClientQuotasRequest) encode(e *codec.Encoder, b []byte, version in
 			}
 		}
 
-		b = append(b, codec.BoolByte(m.ValidateOnly))
+		b = codec.AppendBool(b, m.ValidateOnly)
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
@@ -216,21 +219,15 @@ func (m *AlterClientQuotasRequest) encode(e *codec.Encoder, b []byte, version in
 		}
 	}
 
-	b = append(b, codec.BoolByte(m.ValidateOnly))
+	b = codec.AppendBool(b, m.ValidateOnly)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AlterClientQuotasRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterClientQuotasRequestSlabs) int {
 	form := codec.FormOf(version >= 1)
-	n, i := d.ArrayLen(b, i, form, 3, "Entries") // checks that the input has 3+ bytes per element
-	if n > cap(m.Entries) || m.Entries == nil {
-		m.Entries = codec.MakeOuter[AlterClientQuotasRequestEntryData](n, &slabs.alterClientQuotasRequestEntityDataList)
-	} else if n > len(m.Entries) {
-		clear(m.Entries[len(m.Entries):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Entries = m.Entries[:n]
+	i = codec.OuterArray(d, b, i, form, 3, &m.Entries, &slabs.EntityData, "Entries")
 	if version == 0 { // not flexible
 		for j := range m.Entries {
 			if i = m.Entries[j].decodeClassic(d, b, i, version, slabs, len(m.Entries)-j); i < 0 {
@@ -270,9 +267,9 @@ func (m *AlterClientQuotasRequestEntryData) encodeClassic(e *codec.Encoder, b []
 		b = append(e.ClassicStringLen(b, len(elem.Key), "Key"), elem.Key...)
 
 		b = codec.Extend(b, 9)
-		p := b[len(b)-9:]
-		binary.BigEndian.PutUint64(p, math.Float64bits(elem.Value))
-		p[8] = codec.BoolByte(elem.Remove)
+		p := codec.LastRun(b, 9)
+		p.PutFloat64(0, elem.Value)
+		p.PutBool(8, elem.Remove)
 
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Ops", j)
@@ -290,26 +287,17 @@ func (m *AlterClientQuotasRequestEntryData) encodeClassic(e *codec.Encoder, b []
 
 // decodeClassic is for versions before 1.
 func (m *AlterClientQuotasRequestEntryData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *alterClientQuotasRequestSlabs, remaining int) int {
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Entity") // checks that the input has 4+ bytes per element
-	if n > cap(m.Entity) || m.Entity == nil {
-		m.Entity = slabs.alterClientQuotasRequestEntityDataList.Make(n, remaining, (len(b)-i)/4)
-	}
-	m.Entity = m.Entity[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 4, &m.Entity, &slabs.EntityData, remaining, "Entity")
 	for j, list := 0, m.Entity; j < len(list); j++ {
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.EntityType, "EntityType")
 		i = d.ClassicNullString(b, i, &elem.EntityName, "EntityName")
-		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Entity", j)
 		}
 	}
 
-	n, i = d.ClassicArrayLen(b, i, codec.Classic, 11, "Ops") // checks that the input has 11+ bytes per element
-	if n > cap(m.Ops) || m.Ops == nil {
-		m.Ops = slabs.alterClientQuotasRequestOpDataList.Make(n, remaining, (len(b)-i)/11)
-	}
-	m.Ops = m.Ops[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 11, &m.Ops, &slabs.OpData, remaining, "Ops")
 	for j, list := 0, m.Ops; j < len(list); j++ {
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.Key, "Key")
@@ -317,15 +305,12 @@ func (m *AlterClientQuotasRequestEntryData) decodeClassic(d *codec.Decoder, b []
 		if i < 0 || len(b)-i < 9 {
 			return d.InElement(d.ShortRun(b, i, "Value:8 Remove:1"), "Ops", j)
 		}
-		p := b[i : i+9]
-		elem.Value = math.Float64frombits(binary.BigEndian.Uint64(p))
-		elem.Remove = p[8] != 0
+		p := codec.RunAt(b, i, 9)
+		elem.Value = p.Float64(0)
+		elem.Remove = p.Bool(8)
 		i += 9
-
-		codec.DropTags(&elem.UnknownTags)
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -348,9 +333,9 @@ func (m *AlterClientQuotasRequestEntryData) encodeFlexible(e *codec.Encoder, b [
 		b = append(e.CompactStringLen(b, len(elem.Key), "Key"), elem.Key...)
 
 		b = codec.Extend(b, 9)
-		p := b[len(b)-9:]
-		binary.BigEndian.PutUint64(p, math.Float64bits(elem.Value))
-		p[8] = codec.BoolByte(elem.Remove)
+		p := codec.LastRun(b, 9)
+		p.PutFloat64(0, elem.Value)
+		p.PutBool(8, elem.Remove)
 
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -363,27 +348,19 @@ func (m *AlterClientQuotasRequestEntryData) encodeFlexible(e *codec.Encoder, b [
 
 // decodeFlexible is for version 1 and later.
 func (m *AlterClientQuotasRequestEntryData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *alterClientQuotasRequestSlabs, remaining int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Entity") // checks that the input has 3+ bytes per element
-	if n > cap(m.Entity) || m.Entity == nil {
-		m.Entity = slabs.alterClientQuotasRequestEntityDataList.Make(n, remaining, (len(b)-i)/3)
-	}
-	m.Entity = m.Entity[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.Entity, &slabs.EntityData, remaining, "Entity")
 	for j, list := 0, m.Entity; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.EntityType, "EntityType")
 		i = d.CompactNullString(b, i, &elem.EntityName, "EntityName")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Entity", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 11, "Ops") // checks that the input has 11+ bytes per element
-	if n > cap(m.Ops) || m.Ops == nil {
-		m.Ops = slabs.alterClientQuotasRequestOpDataList.Make(n, remaining, (len(b)-i)/11)
-	}
-	m.Ops = m.Ops[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 11, &m.Ops, &slabs.OpData, remaining, "Ops")
 	for j, list := 0, m.Ops; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Key, "Key")
@@ -391,12 +368,12 @@ func (m *AlterClientQuotasRequestEntryData) decodeFlexible(d *codec.Decoder, b [
 		if i < 0 || len(b)-i < 9 {
 			return d.InElement(d.ShortRun(b, i, "Value:8 Remove:1"), "Ops", j)
 		}
-		p := b[i : i+9]
-		elem.Value = math.Float64frombits(binary.BigEndian.Uint64(p))
-		elem.Remove = p[8] != 0
+		p := codec.RunAt(b, i, 9)
+		elem.Value = p.Float64(0)
+		elem.Remove = p.Bool(8)
 		i += 9
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Ops", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -116,18 +114,24 @@ func (m *AlterClientQuotasResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *AlterClientQuotasResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterClientQuotasResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *AlterClientQuotasResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&alterClientQuotasResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs alterClientQuotasResponseSlabs
+	*m = AlterClientQuotasResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &alterClientQuotasResponseInfo, version)
 }
@@ -165,13 +169,13 @@ func (m *AlterClientQuotasResponseEntityData) SetDefaults() {
 // alterClientQuotasResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type alterClientQuotasResponseSlabs struct {
-	alterClientQuotasResponseEntityDataList codec.Slab[AlterClientQuotasResponseEntityData]
+	EntityData codec.Slab[AlterClientQuotasResponseEntityData]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *AlterClientQuotasResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version == 0 { // not flexible
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 		b = codec.AppendClassicLen(b, len(m.Entries))
 		for j := range m.Entries {
@@ -187,7 +191,7 @@ func (m *AlterClientQuotasResponse) encode(e *codec.Encoder, b []byte, version i
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	b = codec.AppendCompactLen(b, len(m.Entries))
 	for j := range m.Entries {
@@ -199,19 +203,13 @@ func (m *AlterClientQuotasResponse) encode(e *codec.Encoder, b []byte, version i
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AlterClientQuotasResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterClientQuotasResponseSlabs) int {
 	form := codec.FormOf(version >= 1)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ArrayLen(b, i, form, 5, "Entries") // checks that the input has 5+ bytes per element
-	if n > cap(m.Entries) || m.Entries == nil {
-		m.Entries = codec.MakeOuter[AlterClientQuotasResponseEntryData](n, &slabs.alterClientQuotasResponseEntityDataList)
-	} else if n > len(m.Entries) {
-		clear(m.Entries[len(m.Entries):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Entries = m.Entries[:n]
+	i = codec.OuterArray(d, b, i, form, 5, &m.Entries, &slabs.EntityData, "Entries")
 	if version == 0 { // not flexible
 		for j := range m.Entries {
 			if i = m.Entries[j].decodeClassic(d, b, i, version, slabs, len(m.Entries)-j); i < 0 {
@@ -231,7 +229,7 @@ func (m *AlterClientQuotasResponse) decode(d *codec.Decoder, b []byte, i int, ve
 
 // encodeClassic is for versions before 1.
 func (m *AlterClientQuotasResponseEntryData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 
 	b = codec.AppendClassicLen(b, len(m.Entity))
@@ -261,33 +259,27 @@ func (m *AlterClientQuotasResponseEntryData) decodeClassic(d *codec.Decoder, b [
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
 	i = d.ClassicNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Entity") // checks that the input has 4+ bytes per element
-	if n > cap(m.Entity) || m.Entity == nil {
-		m.Entity = slabs.alterClientQuotasResponseEntityDataList.Make(n, remaining, (len(b)-i)/4)
-	}
-	m.Entity = m.Entity[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 4, &m.Entity, &slabs.EntityData, remaining, "Entity")
 	for j, list := 0, m.Entity; j < len(list); j++ {
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.EntityType, "EntityType")
 		i = d.ClassicNullString(b, i, &elem.EntityName, "EntityName")
-		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Entity", j)
 		}
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
 // encodeFlexible is for version 1 and later.
 func (m *AlterClientQuotasResponseEntryData) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 
 	b = codec.AppendCompactLen(b, len(m.Entity))
@@ -312,21 +304,17 @@ func (m *AlterClientQuotasResponseEntryData) decodeFlexible(d *codec.Decoder, b 
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Entity") // checks that the input has 3+ bytes per element
-	if n > cap(m.Entity) || m.Entity == nil {
-		m.Entity = slabs.alterClientQuotasResponseEntityDataList.Make(n, remaining, (len(b)-i)/3)
-	}
-	m.Entity = m.Entity[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.Entity, &slabs.EntityData, remaining, "Entity")
 	for j, list := 0, m.Entity; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.EntityType, "EntityType")
 		i = d.CompactNullString(b, i, &elem.EntityName, "EntityName")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Entity", j)

@@ -139,18 +139,24 @@ func (m *AlterConfigsRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *AlterConfigsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterConfigsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *AlterConfigsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&alterConfigsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs alterConfigsRequestSlabs
+	*m = AlterConfigsRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &alterConfigsRequestInfo, version)
 }
@@ -193,7 +199,7 @@ func (m *AlterConfigsRequestAlterableConfig) SetDefaults() {
 // alterConfigsRequestSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type alterConfigsRequestSlabs struct {
-	alterConfigsRequestAlterableConfigList codec.Slab[AlterConfigsRequestAlterableConfig]
+	AlterableConfig codec.Slab[AlterConfigsRequestAlterableConfig]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -206,7 +212,7 @@ func (m *AlterConfigsRequest) encode(e *codec.Encoder, b []byte, version int16) 
 			}
 		}
 
-		b = append(b, codec.BoolByte(m.ValidateOnly))
+		b = codec.AppendBool(b, m.ValidateOnly)
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
@@ -221,21 +227,15 @@ func (m *AlterConfigsRequest) encode(e *codec.Encoder, b []byte, version int16) 
 		}
 	}
 
-	b = append(b, codec.BoolByte(m.ValidateOnly))
+	b = codec.AppendBool(b, m.ValidateOnly)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AlterConfigsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterConfigsRequestSlabs) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form, 4, "Resources") // checks that the input has 4+ bytes per element
-	if n > cap(m.Resources) || m.Resources == nil {
-		m.Resources = codec.MakeOuter[AlterConfigsRequestResource](n, &slabs.alterConfigsRequestAlterableConfigList)
-	} else if n > len(m.Resources) {
-		clear(m.Resources[len(m.Resources):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Resources = m.Resources[:n]
+	i = codec.OuterArray(d, b, i, form, 4, &m.Resources, &slabs.AlterableConfig, "Resources")
 	if version <= 1 { // not flexible
 		for j := range m.Resources {
 			if i = m.Resources[j].decodeClassic(d, b, i, version, slabs, len(m.Resources)-j); i < 0 {
@@ -256,7 +256,7 @@ func (m *AlterConfigsRequest) decode(d *codec.Decoder, b []byte, i int, version 
 
 // encodeClassic is for versions before 2.
 func (m *AlterConfigsRequestResource) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, byte(m.ResourceType))
+	b = codec.AppendInt8(b, m.ResourceType)
 	b = append(e.ClassicStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
 
 	b = codec.AppendClassicLen(b, len(m.Configs))
@@ -286,33 +286,27 @@ func (m *AlterConfigsRequestResource) decodeClassic(d *codec.Decoder, b []byte, 
 	if len(b)-i < 1 {
 		return d.ShortRun(b, i, "ResourceType:1")
 	}
-	m.ResourceType = int8(b[i])
+	m.ResourceType = codec.RunAt(b, i, 1).Int8(0)
 	i++
 
 	i = d.ClassicString(b, i, &m.ResourceName, "ResourceName")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Configs") // checks that the input has 4+ bytes per element
-	if n > cap(m.Configs) || m.Configs == nil {
-		m.Configs = slabs.alterConfigsRequestAlterableConfigList.Make(n, remaining, (len(b)-i)/4)
-	}
-	m.Configs = m.Configs[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 4, &m.Configs, &slabs.AlterableConfig, remaining, "Configs")
 	for j, list := 0, m.Configs; j < len(list); j++ {
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.Name, "Name")
 		i = d.ClassicNullString(b, i, &elem.Value, "Value")
-		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Configs", j)
 		}
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
 // encodeFlexible is for version 2 and later.
 func (m *AlterConfigsRequestResource) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, byte(m.ResourceType))
+	b = codec.AppendInt8(b, m.ResourceType)
 	b = append(e.CompactStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
 
 	b = codec.AppendCompactLen(b, len(m.Configs))
@@ -337,21 +331,17 @@ func (m *AlterConfigsRequestResource) decodeFlexible(d *codec.Decoder, b []byte,
 	if len(b)-i < 1 {
 		return d.ShortRun(b, i, "ResourceType:1")
 	}
-	m.ResourceType = int8(b[i])
+	m.ResourceType = codec.RunAt(b, i, 1).Int8(0)
 	i++
 
 	i = d.CompactString(b, i, &m.ResourceName, "ResourceName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Configs") // checks that the input has 3+ bytes per element
-	if n > cap(m.Configs) || m.Configs == nil {
-		m.Configs = slabs.alterConfigsRequestAlterableConfigList.Make(n, remaining, (len(b)-i)/3)
-	}
-	m.Configs = m.Configs[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.Configs, &slabs.AlterableConfig, remaining, "Configs")
 	for j, list := 0, m.Configs; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		i = d.CompactNullString(b, i, &elem.Value, "Value")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Configs", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -104,17 +102,23 @@ func (m *AlterConfigsResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *AlterConfigsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterConfigsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *AlterConfigsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&alterConfigsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = AlterConfigsResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &alterConfigsResponseInfo, version)
 }
@@ -137,14 +141,14 @@ func (m *AlterConfigsResponseResourceResponse) SetDefaults() {
 // encode appends m to b, and records the first error in e.
 func (m *AlterConfigsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 1 { // not flexible
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 		b = codec.AppendClassicLen(b, len(m.Responses))
 		for j, list := 0, m.Responses; j < len(list); j++ {
 			elem := &list[j]
-			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+			b = codec.AppendErrorCode(b, elem.ErrorCode)
 			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
-			b = append(b, byte(elem.ResourceType))
+			b = codec.AppendInt8(b, elem.ResourceType)
 			b = append(e.ClassicStringLen(b, len(elem.ResourceName), "ResourceName"), elem.ResourceName...)
 			if !elem.UnknownTags.IsEmpty() {
 				return e.InElement(e.NotFlexible(), "Responses", j)
@@ -161,14 +165,14 @@ func (m *AlterConfigsResponse) encode(e *codec.Encoder, b []byte, version int16)
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	b = codec.AppendCompactLen(b, len(m.Responses))
 	for j, list := 0, m.Responses; j < len(list); j++ {
 		elem := &list[j]
-		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+		b = codec.AppendErrorCode(b, elem.ErrorCode)
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
-		b = append(b, byte(elem.ResourceType))
+		b = codec.AppendInt8(b, elem.ResourceType)
 		b = append(e.CompactStringLen(b, len(elem.ResourceName), "ResourceName"), elem.ResourceName...)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -179,24 +183,20 @@ func (m *AlterConfigsResponse) encode(e *codec.Encoder, b []byte, version int16)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AlterConfigsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ArrayLen(b, i, form, 6, "Responses") // checks that the input has 6+ bytes per element
-	if n > cap(m.Responses) || m.Responses == nil {
-		m.Responses = make([]AlterConfigsResponseResourceResponse, n)
-	}
-	m.Responses = m.Responses[:n]
+	i = codec.Array(d, b, i, form, 6, &m.Responses, "Responses")
 	if version <= 1 { // not flexible
 		for j, list := 0, m.Responses; j < len(list); j++ {
 			elem := &list[j]
 			if len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Responses", j)
 			}
-			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+			elem.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 			i += 2
 
 			i = d.ClassicNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
@@ -204,11 +204,10 @@ func (m *AlterConfigsResponse) decode(d *codec.Decoder, b []byte, i int, version
 			if i < 0 || len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "ResourceType:1"), "Responses", j)
 			}
-			elem.ResourceType = int8(b[i])
+			elem.ResourceType = codec.RunAt(b, i, 1).Int8(0)
 			i++
 
 			i = d.ClassicString(b, i, &elem.ResourceName, "ResourceName")
-			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Responses", j)
 			}
@@ -219,7 +218,7 @@ func (m *AlterConfigsResponse) decode(d *codec.Decoder, b []byte, i int, version
 			if len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Responses", j)
 			}
-			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+			elem.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 			i += 2
 
 			i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
@@ -227,11 +226,11 @@ func (m *AlterConfigsResponse) decode(d *codec.Decoder, b []byte, i int, version
 			if i < 0 || len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "ResourceType:1"), "Responses", j)
 			}
-			elem.ResourceType = int8(b[i])
+			elem.ResourceType = codec.RunAt(b, i, 1).Int8(0)
 			i++
 
 			i = d.CompactString(b, i, &elem.ResourceName, "ResourceName")
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Responses", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -135,18 +133,24 @@ func (m *AlterPartitionReassignmentsRequest) EncodedSize(version int16) (int, er
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *AlterPartitionReassignmentsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterPartitionReassignmentsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *AlterPartitionReassignmentsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&alterPartitionReassignmentsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs alterPartitionReassignmentsRequestSlabs
+	*m = AlterPartitionReassignmentsRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &alterPartitionReassignmentsRequestInfo, version)
 }
@@ -178,15 +182,15 @@ func (m *AlterPartitionReassignmentsRequestReassignablePartition) SetDefaults() 
 // alterPartitionReassignmentsRequestSlabs batches the allocations of nested
 // slices. See [codec.Slab].
 type alterPartitionReassignmentsRequestSlabs struct {
-	alterPartitionReassignmentsRequestReassignablePartitionList codec.Slab[AlterPartitionReassignmentsRequestReassignablePartition]
-	int32s                                                      codec.Slab[int32]
+	ReassignablePartition codec.Slab[AlterPartitionReassignmentsRequestReassignablePartition]
+	int32s                codec.Slab[int32]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *AlterPartitionReassignmentsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
+	b = codec.AppendInt32(b, m.TimeoutMs)
 	if version >= 1 {
-		b = append(b, codec.BoolByte(m.AllowReplicationFactorChange))
+		b = codec.AppendBool(b, m.AllowReplicationFactorChange)
 	} else if !m.AllowReplicationFactorChange {
 		return e.NotInVersionWithDefault("AllowReplicationFactorChange", "true")
 	}
@@ -201,7 +205,7 @@ func (m *AlterPartitionReassignmentsRequest) encode(e *codec.Encoder, b []byte, 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AlterPartitionReassignmentsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionReassignmentsRequestSlabs) int {
 	m.TimeoutMs, i = d.Int32(b, i, "TimeoutMs")
@@ -211,14 +215,8 @@ func (m *AlterPartitionReassignmentsRequest) decode(d *codec.Decoder, b []byte, 
 		m.AllowReplicationFactorChange = true
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[AlterPartitionReassignmentsRequestReassignableTopic](n, &slabs.alterPartitionReassignmentsRequestReassignablePartitionList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 3, &m.Topics, &slabs.ReassignablePartition, "Topics")
+	d.ExpectTopics(len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 			return d.InElement(i, "Topics", j)
@@ -237,7 +235,7 @@ func (m *AlterPartitionReassignmentsRequestReassignableTopic) encode(e *codec.En
 	}
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
-		b = binary.BigEndian.AppendUint32(b, uint32(elem.PartitionIndex))
+		b = codec.AppendInt32(b, elem.PartitionIndex)
 		b = codec.AppendInts(b, codec.Compact|codec.Nullable, elem.Replicas)
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -252,24 +250,18 @@ func (m *AlterPartitionReassignmentsRequestReassignableTopic) encode(e *codec.En
 func (m *AlterPartitionReassignmentsRequestReassignableTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionReassignmentsRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Partitions") // checks that the input has 6+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.alterPartitionReassignmentsRequestReassignablePartitionList.Make(n, remaining, (len(b)-i)/6)
-	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 6, &m.Partitions, &slabs.ReassignablePartition, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4"), "Partitions", j)
 		}
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(b[i:]))
+		elem.PartitionIndex = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 
 		i = codec.Ints(d, b, i, codec.Compact|codec.Nullable, &elem.Replicas, &slabs.int32s, partitionsLeft-j, "Replicas")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

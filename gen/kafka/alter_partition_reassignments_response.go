@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -145,18 +143,24 @@ func (m *AlterPartitionReassignmentsResponse) EncodedSize(version int16) (int, e
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *AlterPartitionReassignmentsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterPartitionReassignmentsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *AlterPartitionReassignmentsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&alterPartitionReassignmentsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs alterPartitionReassignmentsResponseSlabs
+	*m = AlterPartitionReassignmentsResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &alterPartitionReassignmentsResponseInfo, version)
 }
@@ -192,16 +196,16 @@ func (m *AlterPartitionReassignmentsResponseReassignablePartitionResponse) SetDe
 // alterPartitionReassignmentsResponseSlabs batches the allocations of nested
 // slices. See [codec.Slab].
 type alterPartitionReassignmentsResponseSlabs struct {
-	alterPartitionReassignmentsResponseReassignablePartitionResponseList codec.Slab[AlterPartitionReassignmentsResponseReassignablePartitionResponse]
+	ReassignablePartitionResponse codec.Slab[AlterPartitionReassignmentsResponseReassignablePartitionResponse]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *AlterPartitionReassignmentsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 	if version >= 1 {
-		b = append(b, codec.BoolByte(m.AllowReplicationFactorChange))
+		b = codec.AppendBool(b, m.AllowReplicationFactorChange)
 	}
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 
 	b = codec.AppendCompactLen(b, len(m.Responses))
@@ -217,7 +221,7 @@ func (m *AlterPartitionReassignmentsResponse) encode(e *codec.Encoder, b []byte,
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AlterPartitionReassignmentsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionReassignmentsResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
@@ -229,13 +233,7 @@ func (m *AlterPartitionReassignmentsResponse) decode(d *codec.Decoder, b []byte,
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Responses") // checks that the input has 3+ bytes per element
-	if n > cap(m.Responses) || m.Responses == nil {
-		m.Responses = codec.MakeOuter[AlterPartitionReassignmentsResponseReassignableTopicResponse](n, &slabs.alterPartitionReassignmentsResponseReassignablePartitionResponseList)
-	} else if n > len(m.Responses) {
-		clear(m.Responses[len(m.Responses):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Responses = m.Responses[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 3, &m.Responses, &slabs.ReassignablePartitionResponse, "Responses")
 	for j := range m.Responses {
 		if i = m.Responses[j].decode(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
 			return d.InElement(i, "Responses", j)
@@ -255,9 +253,9 @@ func (m *AlterPartitionReassignmentsResponseReassignableTopicResponse) encode(e 
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 6)
-		p := b[len(b)-6:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+		p := codec.LastRun(b, 6)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutErrorCode(4, elem.ErrorCode)
 
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 		b = e.UnknownTags(b, elem.UnknownTags)
@@ -272,23 +270,19 @@ func (m *AlterPartitionReassignmentsResponseReassignableTopicResponse) encode(e 
 func (m *AlterPartitionReassignmentsResponseReassignableTopicResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionReassignmentsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions") // checks that the input has 8+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.alterPartitionReassignmentsResponseReassignablePartitionResponseList.Make(n, remaining, (len(b)-i)/8)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 8, &m.Partitions, &slabs.ReassignablePartitionResponse, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 6 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2"), "Partitions", j)
 		}
-		p := b[i : i+6]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+		p := codec.RunAt(b, i, 6)
+		elem.PartitionIndex = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
 		i += 6
 
 		i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -180,17 +178,23 @@ func (m *AlterPartitionRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *AlterPartitionRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterPartitionRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *AlterPartitionRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 2 || version > 3 {
 		return codec.Unsupported(&alterPartitionRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	var slabs alterPartitionRequestSlabs
+	*m = AlterPartitionRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &alterPartitionRequestInfo, version)
 }
@@ -231,17 +235,17 @@ func (m *AlterPartitionRequestBrokerState) SetDefaults() {
 // alterPartitionRequestSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type alterPartitionRequestSlabs struct {
-	alterPartitionRequestBrokerStateList   codec.Slab[AlterPartitionRequestBrokerState]
-	alterPartitionRequestPartitionDataList codec.Slab[AlterPartitionRequestPartitionData]
-	int32s                                 codec.Slab[int32]
+	BrokerState   codec.Slab[AlterPartitionRequestBrokerState]
+	PartitionData codec.Slab[AlterPartitionRequestPartitionData]
+	int32s        codec.Slab[int32]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *AlterPartitionRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
-	p := b[len(b)-12:]
-	binary.BigEndian.PutUint32(p, uint32(m.BrokerId))
-	binary.BigEndian.PutUint64(p[4:], uint64(m.BrokerEpoch))
+	p := codec.LastRun(b, 12)
+	p.PutInt32(0, m.BrokerId)
+	p.PutInt64(4, m.BrokerEpoch)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -253,19 +257,13 @@ func (m *AlterPartitionRequest) encode(e *codec.Encoder, b []byte, version int16
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AlterPartitionRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionRequestSlabs) int {
 	m.BrokerId, i = d.Int32(b, i, "BrokerId")
 	m.BrokerEpoch, i = d.Int64(b, i, "BrokerEpoch")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[AlterPartitionRequestTopicData](n, &slabs.alterPartitionRequestPartitionDataList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 18, &m.Topics, &slabs.PartitionData, "Topics")
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 			return d.InElement(i, "Topics", j)
@@ -276,7 +274,7 @@ func (m *AlterPartitionRequest) decode(d *codec.Decoder, b []byte, i int, versio
 }
 
 func (m *AlterPartitionRequestTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j := range m.Partitions {
@@ -292,16 +290,10 @@ func (m *AlterPartitionRequestTopicData) decode(d *codec.Decoder, b []byte, i in
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
-	m.TopicId = kwire.UUID(b[i:])
+	m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 14, "Partitions") // checks that the input has 14+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.alterPartitionRequestPartitionDataList.Make(n, remaining, (len(b)-i)/14)
-	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 14, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
@@ -314,9 +306,9 @@ func (m *AlterPartitionRequestTopicData) decode(d *codec.Decoder, b []byte, i in
 
 func (m *AlterPartitionRequestPartitionData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 8)
-	p := b[len(b)-8:]
-	binary.BigEndian.PutUint32(p, uint32(m.PartitionIndex))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderEpoch))
+	p := codec.LastRun(b, 8)
+	p.PutInt32(0, m.PartitionIndex)
+	p.PutInt32(4, m.LeaderEpoch)
 
 	if version <= 2 {
 		b = codec.AppendCompactInt32s(b, m.NewIsr)
@@ -332,9 +324,9 @@ func (m *AlterPartitionRequestPartitionData) encode(e *codec.Encoder, b []byte, 
 		for j, list := 0, m.NewIsrWithEpochs; j < len(list); j++ {
 			elem := &list[j]
 			b = codec.Extend(b, 12)
-			p := b[len(b)-12:]
-			binary.BigEndian.PutUint32(p, uint32(elem.BrokerId))
-			binary.BigEndian.PutUint64(p[4:], uint64(elem.BrokerEpoch))
+			p := codec.LastRun(b, 12)
+			p.PutInt32(0, elem.BrokerId)
+			p.PutInt64(4, elem.BrokerEpoch)
 
 			if elem.UnknownTags.IsEmpty() {
 				b = append(b, 0) // no tagged fields
@@ -345,45 +337,37 @@ func (m *AlterPartitionRequestPartitionData) encode(e *codec.Encoder, b []byte, 
 	}
 
 	b = codec.Extend(b, 5)
-	p = b[len(b)-5:]
-	p[0] = byte(m.LeaderRecoveryState)
-	binary.BigEndian.PutUint32(p[1:], uint32(m.PartitionEpoch))
+	p = codec.LastRun(b, 5)
+	p.PutInt8(0, m.LeaderRecoveryState)
+	p.PutInt32(1, m.PartitionEpoch)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *AlterPartitionRequestPartitionData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionRequestSlabs, remaining int) int {
-	var n int
 	if len(b)-i < 8 {
 		return d.ShortRun(b, i, "PartitionIndex:4 LeaderEpoch:4")
 	}
-	p := b[i : i+8]
-	m.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-	m.LeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
+	p := codec.RunAt(b, i, 8)
+	m.PartitionIndex = p.Int32(0)
+	m.LeaderEpoch = p.Int32(4)
 	i += 8
 
 	if version <= 2 {
 		i = d.CompactInt32s(b, i, &m.NewIsr, &slabs.int32s, remaining, "NewIsr")
-		m.NewIsrWithEpochs = nil
 	} else {
-		m.NewIsr = nil
-
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 13, "NewIsrWithEpochs") // checks that the input has 13+ bytes per element
-		if n > cap(m.NewIsrWithEpochs) || m.NewIsrWithEpochs == nil {
-			m.NewIsrWithEpochs = slabs.alterPartitionRequestBrokerStateList.Make(n, remaining, (len(b)-i)/13)
-		}
-		m.NewIsrWithEpochs = m.NewIsrWithEpochs[:n]
+		i = codec.SparseArray(d, b, i, codec.Compact, 13, &m.NewIsrWithEpochs, &slabs.BrokerState, remaining, "NewIsrWithEpochs")
 		for j, list := 0, m.NewIsrWithEpochs; j < len(list); j++ {
 			elem := &list[j]
 			if len(b)-i < 12 {
 				return d.InElement(d.ShortRun(b, i, "BrokerId:4 BrokerEpoch:8"), "NewIsrWithEpochs", j)
 			}
-			p := b[i : i+12]
-			elem.BrokerId = int32(binary.BigEndian.Uint32(p))
-			elem.BrokerEpoch = int64(binary.BigEndian.Uint64(p[4:]))
+			p := codec.RunAt(b, i, 12)
+			elem.BrokerId = p.Int32(0)
+			elem.BrokerEpoch = p.Int64(4)
 			i += 12
 
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "NewIsrWithEpochs", j)
@@ -394,9 +378,9 @@ func (m *AlterPartitionRequestPartitionData) decode(d *codec.Decoder, b []byte, 
 	if i < 0 || len(b)-i < 5 {
 		return d.ShortRun(b, i, "LeaderRecoveryState:1 PartitionEpoch:4")
 	}
-	p = b[i : i+5]
-	m.LeaderRecoveryState = int8(p[0])
-	m.PartitionEpoch = int32(binary.BigEndian.Uint32(p[1:]))
+	p = codec.RunAt(b, i, 5)
+	m.LeaderRecoveryState = p.Int8(0)
+	m.PartitionEpoch = p.Int32(1)
 	i += 5
 
 	return d.UnknownTags(b, i, &m.UnknownTags)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -133,17 +131,23 @@ func (m *AlterPartitionResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *AlterPartitionResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterPartitionResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *AlterPartitionResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 2 || version > 3 {
 		return codec.Unsupported(&alterPartitionResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	var slabs alterPartitionResponseSlabs
+	*m = AlterPartitionResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &alterPartitionResponseInfo, version)
 }
@@ -171,16 +175,16 @@ func (m *AlterPartitionResponsePartitionData) SetDefaults() {
 // alterPartitionResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type alterPartitionResponseSlabs struct {
-	alterPartitionResponsePartitionDataList codec.Slab[AlterPartitionResponsePartitionData]
-	int32s                                  codec.Slab[int32]
+	PartitionData codec.Slab[AlterPartitionResponsePartitionData]
+	int32s        codec.Slab[int32]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *AlterPartitionResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -192,19 +196,13 @@ func (m *AlterPartitionResponse) encode(e *codec.Encoder, b []byte, version int1
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AlterPartitionResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[AlterPartitionResponseTopicData](n, &slabs.alterPartitionResponsePartitionDataList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 18, &m.Topics, &slabs.PartitionData, "Topics")
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 			return d.InElement(i, "Topics", j)
@@ -215,24 +213,24 @@ func (m *AlterPartitionResponse) decode(d *codec.Decoder, b []byte, i int, versi
 }
 
 func (m *AlterPartitionResponseTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 14)
-		p := b[len(b)-14:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
-		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderId))
-		binary.BigEndian.PutUint32(p[10:], uint32(elem.LeaderEpoch))
+		p := codec.LastRun(b, 14)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutErrorCode(4, elem.ErrorCode)
+		p.PutInt32(6, elem.LeaderId)
+		p.PutInt32(10, elem.LeaderEpoch)
 
 		b = codec.AppendCompactInt32s(b, elem.Isr)
 
 		b = codec.Extend(b, 5)
-		p = b[len(b)-5:]
-		p[0] = byte(elem.LeaderRecoveryState)
-		binary.BigEndian.PutUint32(p[1:], uint32(elem.PartitionEpoch))
+		p = codec.LastRun(b, 5)
+		p.PutInt8(0, elem.LeaderRecoveryState)
+		p.PutInt32(1, elem.PartitionEpoch)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -248,27 +246,21 @@ func (m *AlterPartitionResponseTopicData) decode(d *codec.Decoder, b []byte, i i
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
-	m.TopicId = kwire.UUID(b[i:])
+	m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "Partitions") // checks that the input has 21+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.alterPartitionResponsePartitionDataList.Make(n, remaining, (len(b)-i)/21)
-	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 21, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 14 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2 LeaderId:4 LeaderEpoch:4"), "Partitions", j)
 		}
-		p := b[i : i+14]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
-		elem.LeaderId = int32(binary.BigEndian.Uint32(p[6:]))
-		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[10:]))
+		p := codec.RunAt(b, i, 14)
+		elem.PartitionIndex = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
+		elem.LeaderId = p.Int32(6)
+		elem.LeaderEpoch = p.Int32(10)
 		i += 14
 
 		i = d.CompactInt32s(b, i, &elem.Isr, &slabs.int32s, partitionsLeft-j, "Isr")
@@ -276,12 +268,12 @@ func (m *AlterPartitionResponseTopicData) decode(d *codec.Decoder, b []byte, i i
 		if i < 0 || len(b)-i < 5 {
 			return d.InElement(d.ShortRun(b, i, "LeaderRecoveryState:1 PartitionEpoch:4"), "Partitions", j)
 		}
-		p = b[i : i+5]
-		elem.LeaderRecoveryState = int8(p[0])
-		elem.PartitionEpoch = int32(binary.BigEndian.Uint32(p[1:]))
+		p = codec.RunAt(b, i, 5)
+		elem.LeaderRecoveryState = p.Int8(0)
+		elem.PartitionEpoch = p.Int32(1)
 		i += 5
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

@@ -121,18 +121,24 @@ func (m *AlterReplicaLogDirsRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *AlterReplicaLogDirsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterReplicaLogDirsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *AlterReplicaLogDirsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&alterReplicaLogDirsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs alterReplicaLogDirsRequestSlabs
+	*m = AlterReplicaLogDirsRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &alterReplicaLogDirsRequestInfo, version)
 }
@@ -175,8 +181,8 @@ func (m *AlterReplicaLogDirsRequestAlterReplicaLogDirTopic) SetDefaults() {
 // alterReplicaLogDirsRequestSlabs batches the allocations of nested slices.
 // See [codec.Slab].
 type alterReplicaLogDirsRequestSlabs struct {
-	alterReplicaLogDirsRequestAlterReplicaLogDirTopicList codec.Slab[AlterReplicaLogDirsRequestAlterReplicaLogDirTopic]
-	int32s                                                codec.Slab[int32]
+	AlterReplicaLogDirTopic codec.Slab[AlterReplicaLogDirsRequestAlterReplicaLogDirTopic]
+	int32s                  codec.Slab[int32]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -206,17 +212,11 @@ func (m *AlterReplicaLogDirsRequest) encode(e *codec.Encoder, b []byte, version 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AlterReplicaLogDirsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterReplicaLogDirsRequestSlabs) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form, 3, "Dirs") // checks that the input has 3+ bytes per element
-	if n > cap(m.Dirs) || m.Dirs == nil {
-		m.Dirs = codec.MakeOuter[AlterReplicaLogDirsRequestAlterReplicaLogDir](n, &slabs.alterReplicaLogDirsRequestAlterReplicaLogDirTopicList)
-	} else if n > len(m.Dirs) {
-		clear(m.Dirs[len(m.Dirs):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Dirs = m.Dirs[:n]
+	i = codec.OuterArray(d, b, i, form, 3, &m.Dirs, &slabs.AlterReplicaLogDirTopic, "Dirs")
 	if version <= 1 { // not flexible
 		for j := range m.Dirs {
 			if i = m.Dirs[j].decodeClassic(d, b, i, version, slabs, len(m.Dirs)-j); i < 0 {
@@ -264,25 +264,17 @@ func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) encodeClassic(e *codec.En
 func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *alterReplicaLogDirsRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Path, "Path")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics") // checks that the input has 6+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.alterReplicaLogDirsRequestAlterReplicaLogDirTopicList.Make(n, remaining, (len(b)-i)/6)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 6, &m.Topics, &slabs.AlterReplicaLogDirTopic, remaining, "Topics")
 	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j, list := 0, m.Topics; j < len(list); j++ {
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.Name, "Name")
 		i = d.ClassicInt32s(b, i, &elem.Partitions, &slabs.int32s, topicsLeft-j, "Partitions")
-		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -311,19 +303,13 @@ func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) encodeFlexible(e *codec.E
 func (m *AlterReplicaLogDirsRequestAlterReplicaLogDir) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *alterReplicaLogDirsRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Path, "Path")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.alterReplicaLogDirsRequestAlterReplicaLogDirTopicList.Make(n, remaining, (len(b)-i)/3)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.Topics, &slabs.AlterReplicaLogDirTopic, remaining, "Topics")
 	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j, list := 0, m.Topics; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, topicsLeft-j, "Partitions")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Topics", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -108,18 +106,24 @@ func (m *AlterReplicaLogDirsResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *AlterReplicaLogDirsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterReplicaLogDirsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *AlterReplicaLogDirsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&alterReplicaLogDirsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs alterReplicaLogDirsResponseSlabs
+	*m = AlterReplicaLogDirsResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &alterReplicaLogDirsResponseInfo, version)
 }
@@ -151,13 +155,13 @@ func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult) SetDefaul
 // alterReplicaLogDirsResponseSlabs batches the allocations of nested slices.
 // See [codec.Slab].
 type alterReplicaLogDirsResponseSlabs struct {
-	alterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList codec.Slab[AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult]
+	AlterReplicaLogDirPartitionResult codec.Slab[AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *AlterReplicaLogDirsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 1 { // not flexible
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 		b = codec.AppendClassicLen(b, len(m.Results))
 		for j := range m.Results {
@@ -173,7 +177,7 @@ func (m *AlterReplicaLogDirsResponse) encode(e *codec.Encoder, b []byte, version
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	b = codec.AppendCompactLen(b, len(m.Results))
 	for j := range m.Results {
@@ -185,20 +189,14 @@ func (m *AlterReplicaLogDirsResponse) encode(e *codec.Encoder, b []byte, version
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AlterReplicaLogDirsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterReplicaLogDirsResponseSlabs) int {
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ArrayLen(b, i, form, 3, "Results") // checks that the input has 3+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.Results) || m.Results == nil {
-		m.Results = codec.MakeOuter[AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult](n, &slabs.alterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList)
-	} else if n > len(m.Results) {
-		clear(m.Results[len(m.Results):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Results = m.Results[:n]
+	i = codec.OuterArray(d, b, i, form, 3, &m.Results, &slabs.AlterReplicaLogDirPartitionResult, "Results")
+	d.ExpectTopics(len(m.Results))
 	if version <= 1 { // not flexible
 		for j := range m.Results {
 			if i = m.Results[j].decodeClassic(d, b, i, version, slabs, len(m.Results)-j); i < 0 {
@@ -227,9 +225,9 @@ func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) encodeClassic
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 6)
-		p := b[len(b)-6:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+		p := codec.LastRun(b, 6)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutErrorCode(4, elem.ErrorCode)
 
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
@@ -246,25 +244,18 @@ func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) encodeClassic
 func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *alterReplicaLogDirsResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Partitions") // checks that the input has 6+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.alterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList.Make(n, remaining, (len(b)-i)/6)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 6, &m.Partitions, &slabs.AlterReplicaLogDirPartitionResult, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 6 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2"), "Partitions", j)
 		}
-		p := b[i : i+6]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+		p := codec.RunAt(b, i, 6)
+		elem.PartitionIndex = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
 		i += 6
-
-		codec.DropTags(&elem.UnknownTags)
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -279,9 +270,9 @@ func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) encodeFlexibl
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 6)
-		p := b[len(b)-6:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+		p := codec.LastRun(b, 6)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutErrorCode(4, elem.ErrorCode)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -297,22 +288,18 @@ func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) encodeFlexibl
 func (m *AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *alterReplicaLogDirsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Partitions") // checks that the input has 7+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.alterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList.Make(n, remaining, (len(b)-i)/7)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 7, &m.Partitions, &slabs.AlterReplicaLogDirPartitionResult, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 6 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2"), "Partitions", j)
 		}
-		p := b[i : i+6]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+		p := codec.RunAt(b, i, 6)
+		elem.PartitionIndex = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
 		i += 6
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -119,18 +117,24 @@ func (m *AlterShareGroupOffsetsRequest) EncodedSize(version int16) (int, error) 
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *AlterShareGroupOffsetsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterShareGroupOffsetsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *AlterShareGroupOffsetsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&alterShareGroupOffsetsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs alterShareGroupOffsetsRequestSlabs
+	*m = AlterShareGroupOffsetsRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &alterShareGroupOffsetsRequestInfo, version)
 }
@@ -159,7 +163,7 @@ func (m *AlterShareGroupOffsetsRequestPartition) SetDefaults() {
 // alterShareGroupOffsetsRequestSlabs batches the allocations of nested slices.
 // See [codec.Slab].
 type alterShareGroupOffsetsRequestSlabs struct {
-	alterShareGroupOffsetsRequestPartitionList codec.Slab[AlterShareGroupOffsetsRequestPartition]
+	Partition codec.Slab[AlterShareGroupOffsetsRequestPartition]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -179,19 +183,13 @@ func (m *AlterShareGroupOffsetsRequest) encode(e *codec.Encoder, b []byte, versi
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AlterShareGroupOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterShareGroupOffsetsRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[AlterShareGroupOffsetsRequestTopic](n, &slabs.alterShareGroupOffsetsRequestPartitionList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 3, &m.Topics, &slabs.Partition, "Topics")
+	d.ExpectTopics(len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 			return d.InElement(i, "Topics", j)
@@ -211,9 +209,9 @@ func (m *AlterShareGroupOffsetsRequestTopic) encode(e *codec.Encoder, b []byte, 
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 12)
-		p := b[len(b)-12:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint64(p[4:], uint64(elem.StartOffset))
+		p := codec.LastRun(b, 12)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutInt64(4, elem.StartOffset)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -228,22 +226,18 @@ func (m *AlterShareGroupOffsetsRequestTopic) encode(e *codec.Encoder, b []byte, 
 func (m *AlterShareGroupOffsetsRequestTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterShareGroupOffsetsRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "Partitions") // checks that the input has 13+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.alterShareGroupOffsetsRequestPartitionList.Make(n, remaining, (len(b)-i)/13)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 13, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 12 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 StartOffset:8"), "Partitions", j)
 		}
-		p := b[i : i+12]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.StartOffset = int64(binary.BigEndian.Uint64(p[4:]))
+		p := codec.RunAt(b, i, 12)
+		elem.PartitionIndex = p.Int32(0)
+		elem.StartOffset = p.Int64(4)
 		i += 12
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -140,18 +138,24 @@ func (m *AlterShareGroupOffsetsResponse) EncodedSize(version int16) (int, error)
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *AlterShareGroupOffsetsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterShareGroupOffsetsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *AlterShareGroupOffsetsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&alterShareGroupOffsetsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs alterShareGroupOffsetsResponseSlabs
+	*m = AlterShareGroupOffsetsResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &alterShareGroupOffsetsResponseInfo, version)
 }
@@ -182,15 +186,15 @@ func (m *AlterShareGroupOffsetsResponsePartition) SetDefaults() {
 // alterShareGroupOffsetsResponseSlabs batches the allocations of nested
 // slices. See [codec.Slab].
 type alterShareGroupOffsetsResponseSlabs struct {
-	alterShareGroupOffsetsResponsePartitionList codec.Slab[AlterShareGroupOffsetsResponsePartition]
+	Partition codec.Slab[AlterShareGroupOffsetsResponsePartition]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *AlterShareGroupOffsetsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 
@@ -207,20 +211,14 @@ func (m *AlterShareGroupOffsetsResponse) encode(e *codec.Encoder, b []byte, vers
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AlterShareGroupOffsetsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterShareGroupOffsetsResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "Responses") // checks that the input has 19+ bytes per element
-	if n > cap(m.Responses) || m.Responses == nil {
-		m.Responses = codec.MakeOuter[AlterShareGroupOffsetsResponseTopic](n, &slabs.alterShareGroupOffsetsResponsePartitionList)
-	} else if n > len(m.Responses) {
-		clear(m.Responses[len(m.Responses):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Responses = m.Responses[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 19, &m.Responses, &slabs.Partition, "Responses")
 	for j := range m.Responses {
 		if i = m.Responses[j].decode(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
 			return d.InElement(i, "Responses", j)
@@ -232,7 +230,7 @@ func (m *AlterShareGroupOffsetsResponse) decode(d *codec.Decoder, b []byte, i in
 
 func (m *AlterShareGroupOffsetsResponseTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
@@ -241,9 +239,9 @@ func (m *AlterShareGroupOffsetsResponseTopic) encode(e *codec.Encoder, b []byte,
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 6)
-		p := b[len(b)-6:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+		p := codec.LastRun(b, 6)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutErrorCode(4, elem.ErrorCode)
 
 		b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
 		b = e.UnknownTags(b, elem.UnknownTags)
@@ -261,26 +259,22 @@ func (m *AlterShareGroupOffsetsResponseTopic) decode(d *codec.Decoder, b []byte,
 	if i < 0 || len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
-	m.TopicId = kwire.UUID(b[i:])
+	m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions") // checks that the input has 8+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.alterShareGroupOffsetsResponsePartitionList.Make(n, remaining, (len(b)-i)/8)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 8, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 6 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2"), "Partitions", j)
 		}
-		p := b[i : i+6]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+		p := codec.RunAt(b, i, 6)
+		elem.PartitionIndex = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
 		i += 6
 
 		i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -141,19 +139,22 @@ func (m *AlterUserScramCredentialsRequest) EncodeBuffers(v *kwire.Vector, versio
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *AlterUserScramCredentialsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterUserScramCredentialsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *AlterUserScramCredentialsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&alterUserScramCredentialsRequestInfo, version, m == nil)
 	}
-	if len(m.Upsertions) > 0 {
-		m.dropInput()
-	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = AlterUserScramCredentialsRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &alterUserScramCredentialsRequestInfo, version)
 }
@@ -188,7 +189,7 @@ func (m *AlterUserScramCredentialsRequest) encode(e *codec.Encoder, b []byte, ve
 	for j, list := 0, m.Deletions; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
-		b = append(b, byte(elem.Mechanism))
+		b = codec.AppendInt8(b, elem.Mechanism)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Deletions", j)
@@ -201,14 +202,12 @@ func (m *AlterUserScramCredentialsRequest) encode(e *codec.Encoder, b []byte, ve
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
 
 		b = codec.Extend(b, 5)
-		p := b[len(b)-5:]
-		p[0] = byte(elem.Mechanism)
-		binary.BigEndian.PutUint32(p[1:], uint32(elem.Iterations))
+		p := codec.LastRun(b, 5)
+		p.PutInt8(0, elem.Mechanism)
+		p.PutInt32(1, elem.Iterations)
 
-		b = codec.AppendCompactLen(b, len(elem.Salt))
-		b = e.Content(b, elem.Salt)
-		b = codec.AppendCompactLen(b, len(elem.SaltedPassword))
-		b = e.Content(b, elem.SaltedPassword)
+		b = e.CompactBytes(b, codec.Compact, elem.Salt)
+		b = e.CompactBytes(b, codec.Compact, elem.SaltedPassword)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Upsertions", j)
@@ -218,14 +217,10 @@ func (m *AlterUserScramCredentialsRequest) encode(e *codec.Encoder, b []byte, ve
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AlterUserScramCredentialsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Deletions") // checks that the input has 3+ bytes per element
-	if n > cap(m.Deletions) || m.Deletions == nil {
-		m.Deletions = make([]AlterUserScramCredentialsRequestScramCredentialDeletion, n)
-	}
-	m.Deletions = m.Deletions[:n]
+	i = codec.Array(d, b, i, codec.Compact, 3, &m.Deletions, "Deletions")
 	for j, list := 0, m.Deletions; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
@@ -233,22 +228,18 @@ func (m *AlterUserScramCredentialsRequest) decode(d *codec.Decoder, b []byte, i 
 		if i < 0 || len(b)-i < 1 {
 			return d.InElement(d.ShortRun(b, i, "Mechanism:1"), "Deletions", j)
 		}
-		elem.Mechanism = int8(b[i])
+		elem.Mechanism = codec.RunAt(b, i, 1).Int8(0)
 		i++
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Deletions", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "Upsertions") // checks that the input has 9+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.Upsertions) || m.Upsertions == nil {
-		m.Upsertions = make([]AlterUserScramCredentialsRequestScramCredentialUpsertion, n)
-	}
-	m.Upsertions = m.Upsertions[:n]
+	i = codec.Array(d, b, i, codec.Compact, 9, &m.Upsertions, "Upsertions")
+	d.ExpectTopics(len(m.Upsertions))
 	for j, list := 0, m.Upsertions; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
@@ -256,14 +247,14 @@ func (m *AlterUserScramCredentialsRequest) decode(d *codec.Decoder, b []byte, i 
 		if i < 0 || len(b)-i < 5 {
 			return d.InElement(d.ShortRun(b, i, "Mechanism:1 Iterations:4"), "Upsertions", j)
 		}
-		p := b[i : i+5]
-		elem.Mechanism = int8(p[0])
-		elem.Iterations = int32(binary.BigEndian.Uint32(p[1:]))
+		p := codec.RunAt(b, i, 5)
+		elem.Mechanism = p.Int8(0)
+		elem.Iterations = p.Int32(1)
 		i += 5
 
 		i = d.CompactBytes(b, i, codec.Compact, &elem.Salt, "Salt")
 		i = d.CompactBytes(b, i, codec.Compact, &elem.SaltedPassword, "SaltedPassword")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Upsertions", j)
@@ -271,18 +262,4 @@ func (m *AlterUserScramCredentialsRequest) decode(d *codec.Decoder, b []byte, i 
 	}
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *AlterUserScramCredentialsRequest) dropInput() {
-	for j, list := 0, m.Upsertions; j < len(list); j++ {
-		list[j].dropInput()
-	}
-}
-
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *AlterUserScramCredentialsRequestScramCredentialUpsertion) dropInput() {
-	m.Salt = nil
-	m.SaltedPassword = nil
-	codec.DropTags(&m.UnknownTags)
 }

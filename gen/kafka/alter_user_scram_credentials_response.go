@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -96,17 +94,23 @@ func (m *AlterUserScramCredentialsResponse) EncodedSize(version int16) (int, err
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *AlterUserScramCredentialsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AlterUserScramCredentialsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *AlterUserScramCredentialsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&alterUserScramCredentialsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = AlterUserScramCredentialsResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &alterUserScramCredentialsResponseInfo, version)
 }
@@ -129,13 +133,13 @@ func (m *AlterUserScramCredentialsResponseResult) SetDefaults() {
 
 // encode appends m to b, and records the first error in e.
 func (m *AlterUserScramCredentialsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	b = codec.AppendCompactLen(b, len(m.Results))
 	for j, list := 0, m.Results; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.User), "User"), elem.User...)
-		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+		b = codec.AppendErrorCode(b, elem.ErrorCode)
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -146,16 +150,12 @@ func (m *AlterUserScramCredentialsResponse) encode(e *codec.Encoder, b []byte, v
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AlterUserScramCredentialsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Results") // checks that the input has 5+ bytes per element
-	if n > cap(m.Results) || m.Results == nil {
-		m.Results = make([]AlterUserScramCredentialsResponseResult, n)
-	}
-	m.Results = m.Results[:n]
+	i = codec.Array(d, b, i, codec.Compact, 5, &m.Results, "Results")
 	for j, list := 0, m.Results; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.User, "User")
@@ -163,11 +163,11 @@ func (m *AlterUserScramCredentialsResponse) decode(d *codec.Decoder, b []byte, i
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Results", j)
 		}
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+		elem.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 		i += 2
 
 		i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Results", j)

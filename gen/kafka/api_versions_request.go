@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -123,17 +121,23 @@ func (m *ApiVersionsRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ApiVersionsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ApiVersionsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ApiVersionsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&apiVersionsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = ApiVersionsRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &apiVersionsRequestInfo, version)
 }
@@ -152,27 +156,23 @@ func (m *ApiVersionsRequest) encode(e *codec.Encoder, b []byte, version int16) [
 	b = append(e.CompactStringLen(b, len(m.ClientSoftwareVersion), "ClientSoftwareVersion"), m.ClientSoftwareVersion...)
 	if version >= 5 {
 		b = e.CompactNullString(b, m.ClusterId, "ClusterId")
-		b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
+		b = codec.AppendInt32(b, m.NodeId)
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ApiVersionsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 3)
 	if version >= 3 {
 		i = d.CompactString(b, i, &m.ClientSoftwareName, "ClientSoftwareName")
 		i = d.CompactString(b, i, &m.ClientSoftwareVersion, "ClientSoftwareVersion")
-	} else {
-		m.ClientSoftwareName = ""
-		m.ClientSoftwareVersion = ""
 	}
 	if version >= 5 {
 		i = d.CompactNullString(b, i, &m.ClusterId, "ClusterId")
 		m.NodeId, i = d.Int32(b, i, "NodeId")
 	} else {
-		m.ClusterId = kwire.NullString{}
 		m.NodeId = -1
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)

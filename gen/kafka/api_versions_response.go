@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -244,17 +242,23 @@ func (m *ApiVersionsResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ApiVersionsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ApiVersionsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ApiVersionsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&apiVersionsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = ApiVersionsResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &apiVersionsResponseInfo, version)
 }
@@ -295,16 +299,16 @@ func (m *ApiVersionsResponseFinalizedFeatureKey) SetDefaults() {
 // encode appends m to b, and records the first error in e.
 func (m *ApiVersionsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 2 { // not flexible
-		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendErrorCode(b, m.ErrorCode)
 
 		b = codec.AppendClassicLen(b, len(m.ApiKeys))
 		for j, list := 0, m.ApiKeys; j < len(list); j++ {
 			elem := &list[j]
 			b = codec.Extend(b, 6)
-			p := b[len(b)-6:]
-			binary.BigEndian.PutUint16(p, uint16(elem.ApiKey))
-			binary.BigEndian.PutUint16(p[2:], uint16(elem.MinVersion))
-			binary.BigEndian.PutUint16(p[4:], uint16(elem.MaxVersion))
+			p := codec.LastRun(b, 6)
+			p.PutInt16(0, elem.ApiKey)
+			p.PutInt16(2, elem.MinVersion)
+			p.PutInt16(4, elem.MaxVersion)
 
 			if !elem.UnknownTags.IsEmpty() {
 				return e.InElement(e.NotFlexible(), "ApiKeys", j)
@@ -312,7 +316,7 @@ func (m *ApiVersionsResponse) encode(e *codec.Encoder, b []byte, version int16) 
 		}
 
 		if version >= 1 {
-			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+			b = codec.AppendInt32(b, m.ThrottleTimeMs)
 		}
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
@@ -321,16 +325,16 @@ func (m *ApiVersionsResponse) encode(e *codec.Encoder, b []byte, version int16) 
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 
 	b = codec.AppendCompactLen(b, len(m.ApiKeys))
 	for j, list := 0, m.ApiKeys; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 6)
-		p := b[len(b)-6:]
-		binary.BigEndian.PutUint16(p, uint16(elem.ApiKey))
-		binary.BigEndian.PutUint16(p[2:], uint16(elem.MinVersion))
-		binary.BigEndian.PutUint16(p[4:], uint16(elem.MaxVersion))
+		p := codec.LastRun(b, 6)
+		p.PutInt16(0, elem.ApiKey)
+		p.PutInt16(2, elem.MinVersion)
+		p.PutInt16(4, elem.MaxVersion)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -339,7 +343,7 @@ func (m *ApiVersionsResponse) encode(e *codec.Encoder, b []byte, version int16) 
 		}
 	}
 
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	if len(m.SupportedFeatures) != 0 || m.FinalizedFeaturesEpoch != -1 || len(m.FinalizedFeatures) != 0 || m.ZkMigrationReady || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
@@ -380,7 +384,7 @@ func (m *ApiVersionsResponse) encodeTags(e *codec.Encoder, b []byte, version int
 	}
 	if m.FinalizedFeaturesEpoch != -1 {
 		b, start = e.BeginTag(b, 1)
-		b = binary.BigEndian.AppendUint64(b, uint64(m.FinalizedFeaturesEpoch))
+		b = codec.AppendInt64(b, m.FinalizedFeaturesEpoch)
 		b = e.EndTag(b, start)
 	}
 	if len(m.FinalizedFeatures) != 0 {
@@ -398,37 +402,31 @@ func (m *ApiVersionsResponse) encodeTags(e *codec.Encoder, b []byte, version int
 	}
 	if m.ZkMigrationReady {
 		b, start = e.BeginTag(b, 3)
-		b = append(b, codec.BoolByte(m.ZkMigrationReady))
+		b = codec.AppendBool(b, m.ZkMigrationReady)
 		b = e.EndTag(b, start)
 	}
 	// Unknown tags come last, and must be 4 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 4)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ApiVersionsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 3)
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
-	n, i := d.ArrayLen(b, i, form, 6, "ApiKeys") // checks that the input has 6+ bytes per element
-	if n > cap(m.ApiKeys) || m.ApiKeys == nil {
-		m.ApiKeys = make([]ApiVersionsResponseApiVersion, n)
-	}
-	m.ApiKeys = m.ApiKeys[:n]
+	i = codec.Array(d, b, i, form, 6, &m.ApiKeys, "ApiKeys")
 	if version <= 2 { // not flexible
 		for j, list := 0, m.ApiKeys; j < len(list); j++ {
 			elem := &list[j]
 			if len(b)-i < 6 {
 				return d.InElement(d.ShortRun(b, i, "ApiKey:2 MinVersion:2 MaxVersion:2"), "ApiKeys", j)
 			}
-			p := b[i : i+6]
-			elem.ApiKey = int16(binary.BigEndian.Uint16(p))
-			elem.MinVersion = int16(binary.BigEndian.Uint16(p[2:]))
-			elem.MaxVersion = int16(binary.BigEndian.Uint16(p[4:]))
+			p := codec.RunAt(b, i, 6)
+			elem.ApiKey = p.Int16(0)
+			elem.MinVersion = p.Int16(2)
+			elem.MaxVersion = p.Int16(4)
 			i += 6
-
-			codec.DropTags(&elem.UnknownTags)
 		}
 	} else {
 		for j, list := 0, m.ApiKeys; j < len(list); j++ {
@@ -436,13 +434,13 @@ func (m *ApiVersionsResponse) decode(d *codec.Decoder, b []byte, i int, version 
 			if len(b)-i < 6 {
 				return d.InElement(d.ShortRun(b, i, "ApiKey:2 MinVersion:2 MaxVersion:2"), "ApiKeys", j)
 			}
-			p := b[i : i+6]
-			elem.ApiKey = int16(binary.BigEndian.Uint16(p))
-			elem.MinVersion = int16(binary.BigEndian.Uint16(p[2:]))
-			elem.MaxVersion = int16(binary.BigEndian.Uint16(p[4:]))
+			p := codec.RunAt(b, i, 6)
+			elem.ApiKey = p.Int16(0)
+			elem.MinVersion = p.Int16(2)
+			elem.MaxVersion = p.Int16(4)
 			i += 6
 
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "ApiKeys", j)
@@ -452,47 +450,31 @@ func (m *ApiVersionsResponse) decode(d *codec.Decoder, b []byte, i int, version 
 
 	if version >= 1 {
 		m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	} else {
-		m.ThrottleTimeMs = 0
 	}
 	if version <= 2 {
-		m.SupportedFeatures = nil
 		m.FinalizedFeaturesEpoch = -1
-		m.FinalizedFeatures = nil
-		m.ZkMigrationReady = false
 	}
 
 	if version <= 2 {
-		m.UnknownTags = kwire.Tags{}
 		return i
 	}
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.SupportedFeatures = nil
-		m.FinalizedFeaturesEpoch = -1
-		m.FinalizedFeatures = nil
-		m.ZkMigrationReady = false
+	m.FinalizedFeaturesEpoch = -1
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *ApiVersionsResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
-	var found [4]bool
-	var n int
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
-			found[0], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 6, "SupportedFeatures") // checks that the input has 6+ bytes per element
-			if n > cap(m.SupportedFeatures) || m.SupportedFeatures == nil {
-				m.SupportedFeatures = make([]ApiVersionsResponseSupportedFeatureKey, n)
-			}
-			m.SupportedFeatures = m.SupportedFeatures[:n]
+			i = t.Start
+			m.SupportedFeatures = nil
+			i = codec.Array(d, t.Bytes, i, codec.Compact, 6, &m.SupportedFeatures, "SupportedFeatures")
 			for j := range m.SupportedFeatures {
 				if i = m.SupportedFeatures[j].decode(d, t.Bytes, i, version); i < 0 {
 					return d.InElement(i, "SupportedFeatures", j)
@@ -500,16 +482,13 @@ func (m *ApiVersionsResponse) decodeTags(d *codec.Decoder, b []byte, i int, vers
 			}
 			t.Done(i, "SupportedFeatures")
 		case 1:
-			found[1], i = true, t.Start
+			i = t.Start
 			m.FinalizedFeaturesEpoch, i = d.Int64(t.Bytes, i, "FinalizedFeaturesEpoch")
 			t.Done(i, "FinalizedFeaturesEpoch")
 		case 2:
-			found[2], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 6, "FinalizedFeatures") // checks that the input has 6+ bytes per element
-			if n > cap(m.FinalizedFeatures) || m.FinalizedFeatures == nil {
-				m.FinalizedFeatures = make([]ApiVersionsResponseFinalizedFeatureKey, n)
-			}
-			m.FinalizedFeatures = m.FinalizedFeatures[:n]
+			i = t.Start
+			m.FinalizedFeatures = nil
+			i = codec.Array(d, t.Bytes, i, codec.Compact, 6, &m.FinalizedFeatures, "FinalizedFeatures")
 			for j := range m.FinalizedFeatures {
 				if i = m.FinalizedFeatures[j].decode(d, t.Bytes, i, version); i < 0 {
 					return d.InElement(i, "FinalizedFeatures", j)
@@ -517,25 +496,12 @@ func (m *ApiVersionsResponse) decodeTags(d *codec.Decoder, b []byte, i int, vers
 			}
 			t.Done(i, "FinalizedFeatures")
 		case 3:
-			found[3], i = true, t.Start
+			i = t.Start
 			m.ZkMigrationReady, i = d.Bool(t.Bytes, i, "ZkMigrationReady")
 			t.Done(i, "ZkMigrationReady")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
-	}
-
-	if !found[0] {
-		m.SupportedFeatures = nil
-	}
-	if !found[1] {
-		m.FinalizedFeaturesEpoch = -1
-	}
-	if !found[2] {
-		m.FinalizedFeatures = nil
-	}
-	if !found[3] {
-		m.ZkMigrationReady = false
 	}
 	return t.End(d)
 }
@@ -544,9 +510,9 @@ func (m *ApiVersionsResponseSupportedFeatureKey) encode(e *codec.Encoder, b []by
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 
 	b = codec.Extend(b, 4)
-	p := b[len(b)-4:]
-	binary.BigEndian.PutUint16(p, uint16(m.MinVersion))
-	binary.BigEndian.PutUint16(p[2:], uint16(m.MaxVersion))
+	p := codec.LastRun(b, 4)
+	p.PutInt16(0, m.MinVersion)
+	p.PutInt16(2, m.MaxVersion)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
@@ -557,9 +523,9 @@ func (m *ApiVersionsResponseSupportedFeatureKey) decode(d *codec.Decoder, b []by
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "MinVersion:2 MaxVersion:2")
 	}
-	p := b[i : i+4]
-	m.MinVersion = int16(binary.BigEndian.Uint16(p))
-	m.MaxVersion = int16(binary.BigEndian.Uint16(p[2:]))
+	p := codec.RunAt(b, i, 4)
+	m.MinVersion = p.Int16(0)
+	m.MaxVersion = p.Int16(2)
 	i += 4
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
@@ -569,9 +535,9 @@ func (m *ApiVersionsResponseFinalizedFeatureKey) encode(e *codec.Encoder, b []by
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 
 	b = codec.Extend(b, 4)
-	p := b[len(b)-4:]
-	binary.BigEndian.PutUint16(p, uint16(m.MaxVersionLevel))
-	binary.BigEndian.PutUint16(p[2:], uint16(m.MinVersionLevel))
+	p := codec.LastRun(b, 4)
+	p.PutInt16(0, m.MaxVersionLevel)
+	p.PutInt16(2, m.MinVersionLevel)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
@@ -582,9 +548,9 @@ func (m *ApiVersionsResponseFinalizedFeatureKey) decode(d *codec.Decoder, b []by
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "MaxVersionLevel:2 MinVersionLevel:2")
 	}
-	p := b[i : i+4]
-	m.MaxVersionLevel = int16(binary.BigEndian.Uint16(p))
-	m.MinVersionLevel = int16(binary.BigEndian.Uint16(p[2:]))
+	p := codec.RunAt(b, i, 4)
+	m.MaxVersionLevel = p.Int16(0)
+	m.MinVersionLevel = p.Int16(2)
 	i += 4
 
 	return d.UnknownTags(b, i, &m.UnknownTags)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -135,17 +133,23 @@ func (m *AssignReplicasToDirsRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *AssignReplicasToDirsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AssignReplicasToDirsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *AssignReplicasToDirsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&assignReplicasToDirsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	var slabs assignReplicasToDirsRequestSlabs
+	*m = AssignReplicasToDirsRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &assignReplicasToDirsRequestInfo, version)
 }
@@ -188,16 +192,16 @@ func (m *AssignReplicasToDirsRequestPartitionData) SetDefaults() {
 // assignReplicasToDirsRequestSlabs batches the allocations of nested slices.
 // See [codec.Slab].
 type assignReplicasToDirsRequestSlabs struct {
-	assignReplicasToDirsRequestPartitionDataList codec.Slab[AssignReplicasToDirsRequestPartitionData]
-	assignReplicasToDirsRequestTopicDataList     codec.Slab[AssignReplicasToDirsRequestTopicData]
+	PartitionData codec.Slab[AssignReplicasToDirsRequestPartitionData]
+	TopicData     codec.Slab[AssignReplicasToDirsRequestTopicData]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *AssignReplicasToDirsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
-	p := b[len(b)-12:]
-	binary.BigEndian.PutUint32(p, uint32(m.BrokerId))
-	binary.BigEndian.PutUint64(p[4:], uint64(m.BrokerEpoch))
+	p := codec.LastRun(b, 12)
+	p.PutInt32(0, m.BrokerId)
+	p.PutInt64(4, m.BrokerEpoch)
 
 	b = codec.AppendCompactLen(b, len(m.Directories))
 	for j := range m.Directories {
@@ -209,19 +213,13 @@ func (m *AssignReplicasToDirsRequest) encode(e *codec.Encoder, b []byte, version
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AssignReplicasToDirsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *assignReplicasToDirsRequestSlabs) int {
 	m.BrokerId, i = d.Int32(b, i, "BrokerId")
 	m.BrokerEpoch, i = d.Int64(b, i, "BrokerEpoch")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Directories") // checks that the input has 18+ bytes per element
-	if n > cap(m.Directories) || m.Directories == nil {
-		m.Directories = codec.MakeOuter[AssignReplicasToDirsRequestDirectoryData](n, &slabs.assignReplicasToDirsRequestTopicDataList)
-	} else if n > len(m.Directories) {
-		clear(m.Directories[len(m.Directories):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Directories = m.Directories[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 18, &m.Directories, &slabs.TopicData, "Directories")
 	for j := range m.Directories {
 		if i = m.Directories[j].decode(d, b, i, version, slabs, len(m.Directories)-j); i < 0 {
 			return d.InElement(i, "Directories", j)
@@ -232,7 +230,7 @@ func (m *AssignReplicasToDirsRequest) decode(d *codec.Decoder, b []byte, i int, 
 }
 
 func (m *AssignReplicasToDirsRequestDirectoryData) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.Id[:]...)
+	b = codec.AppendUUID(b, m.Id)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -248,16 +246,10 @@ func (m *AssignReplicasToDirsRequestDirectoryData) decode(d *codec.Decoder, b []
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "Id:16")
 	}
-	m.Id = kwire.UUID(b[i:])
+	m.Id = codec.RunAt(b, i, 16).UUID(0)
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.assignReplicasToDirsRequestTopicDataList.Make(n, remaining, (len(b)-i)/18)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 18, &m.Topics, &slabs.TopicData, remaining, "Topics")
 	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, topicsLeft-j); i < 0 {
@@ -269,12 +261,12 @@ func (m *AssignReplicasToDirsRequestDirectoryData) decode(d *codec.Decoder, b []
 }
 
 func (m *AssignReplicasToDirsRequestTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
-		b = binary.BigEndian.AppendUint32(b, uint32(elem.PartitionIndex))
+		b = codec.AppendInt32(b, elem.PartitionIndex)
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
@@ -289,23 +281,19 @@ func (m *AssignReplicasToDirsRequestTopicData) decode(d *codec.Decoder, b []byte
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
-	m.TopicId = kwire.UUID(b[i:])
+	m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Partitions") // checks that the input has 5+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.assignReplicasToDirsRequestPartitionDataList.Make(n, remaining, (len(b)-i)/5)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 5, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4"), "Partitions", j)
 		}
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(b[i:]))
+		elem.PartitionIndex = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

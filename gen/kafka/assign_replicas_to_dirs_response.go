@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -122,17 +120,23 @@ func (m *AssignReplicasToDirsResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *AssignReplicasToDirsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AssignReplicasToDirsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *AssignReplicasToDirsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&assignReplicasToDirsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	var slabs assignReplicasToDirsResponseSlabs
+	*m = AssignReplicasToDirsResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &assignReplicasToDirsResponseInfo, version)
 }
@@ -175,16 +179,16 @@ func (m *AssignReplicasToDirsResponsePartitionData) SetDefaults() {
 // assignReplicasToDirsResponseSlabs batches the allocations of nested slices.
 // See [codec.Slab].
 type assignReplicasToDirsResponseSlabs struct {
-	assignReplicasToDirsResponsePartitionDataList codec.Slab[AssignReplicasToDirsResponsePartitionData]
-	assignReplicasToDirsResponseTopicDataList     codec.Slab[AssignReplicasToDirsResponseTopicData]
+	PartitionData codec.Slab[AssignReplicasToDirsResponsePartitionData]
+	TopicData     codec.Slab[AssignReplicasToDirsResponseTopicData]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *AssignReplicasToDirsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = codec.AppendCompactLen(b, len(m.Directories))
 	for j := range m.Directories {
@@ -196,19 +200,13 @@ func (m *AssignReplicasToDirsResponse) encode(e *codec.Encoder, b []byte, versio
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AssignReplicasToDirsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *assignReplicasToDirsResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Directories") // checks that the input has 18+ bytes per element
-	if n > cap(m.Directories) || m.Directories == nil {
-		m.Directories = codec.MakeOuter[AssignReplicasToDirsResponseDirectoryData](n, &slabs.assignReplicasToDirsResponseTopicDataList)
-	} else if n > len(m.Directories) {
-		clear(m.Directories[len(m.Directories):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Directories = m.Directories[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 18, &m.Directories, &slabs.TopicData, "Directories")
 	for j := range m.Directories {
 		if i = m.Directories[j].decode(d, b, i, version, slabs, len(m.Directories)-j); i < 0 {
 			return d.InElement(i, "Directories", j)
@@ -219,7 +217,7 @@ func (m *AssignReplicasToDirsResponse) decode(d *codec.Decoder, b []byte, i int,
 }
 
 func (m *AssignReplicasToDirsResponseDirectoryData) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.Id[:]...)
+	b = codec.AppendUUID(b, m.Id)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -235,16 +233,10 @@ func (m *AssignReplicasToDirsResponseDirectoryData) decode(d *codec.Decoder, b [
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "Id:16")
 	}
-	m.Id = kwire.UUID(b[i:])
+	m.Id = codec.RunAt(b, i, 16).UUID(0)
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.assignReplicasToDirsResponseTopicDataList.Make(n, remaining, (len(b)-i)/18)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 18, &m.Topics, &slabs.TopicData, remaining, "Topics")
 	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, topicsLeft-j); i < 0 {
@@ -256,15 +248,15 @@ func (m *AssignReplicasToDirsResponseDirectoryData) decode(d *codec.Decoder, b [
 }
 
 func (m *AssignReplicasToDirsResponseTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 6)
-		p := b[len(b)-6:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+		p := codec.LastRun(b, 6)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutErrorCode(4, elem.ErrorCode)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -280,25 +272,21 @@ func (m *AssignReplicasToDirsResponseTopicData) decode(d *codec.Decoder, b []byt
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
-	m.TopicId = kwire.UUID(b[i:])
+	m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Partitions") // checks that the input has 7+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.assignReplicasToDirsResponsePartitionDataList.Make(n, remaining, (len(b)-i)/7)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 7, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 6 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2"), "Partitions", j)
 		}
-		p := b[i : i+6]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+		p := codec.RunAt(b, i, 6)
+		elem.PartitionIndex = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
 		i += 6
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

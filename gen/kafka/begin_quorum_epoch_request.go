@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -184,18 +182,24 @@ func (m *BeginQuorumEpochRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *BeginQuorumEpochRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *BeginQuorumEpochRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *BeginQuorumEpochRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&beginQuorumEpochRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs beginQuorumEpochRequestSlabs
+	*m = BeginQuorumEpochRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &beginQuorumEpochRequestInfo, version)
 }
@@ -234,7 +238,7 @@ func (m *BeginQuorumEpochRequestLeaderEndpoint) SetDefaults() {
 // beginQuorumEpochRequestSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type beginQuorumEpochRequestSlabs struct {
-	beginQuorumEpochRequestPartitionDataList codec.Slab[BeginQuorumEpochRequestPartitionData]
+	PartitionData codec.Slab[BeginQuorumEpochRequestPartitionData]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -260,7 +264,7 @@ func (m *BeginQuorumEpochRequest) encode(e *codec.Encoder, b []byte, version int
 
 	// From here on, the version is flexible.
 	b = e.CompactNullString(b, m.ClusterId, "ClusterId")
-	b = binary.BigEndian.AppendUint32(b, uint32(m.VoterId))
+	b = codec.AppendInt32(b, m.VoterId)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
@@ -277,7 +281,7 @@ func (m *BeginQuorumEpochRequest) encode(e *codec.Encoder, b []byte, version int
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
-		b = binary.BigEndian.AppendUint16(b, elem.Port)
+		b = codec.AppendUint16(b, elem.Port)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "LeaderEndpoints", j)
@@ -287,7 +291,7 @@ func (m *BeginQuorumEpochRequest) encode(e *codec.Encoder, b []byte, version int
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *BeginQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *beginQuorumEpochRequestSlabs) int {
 	form := codec.FormOf(version >= 1)
@@ -298,13 +302,7 @@ func (m *BeginQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, vers
 		m.VoterId = -1
 	}
 
-	n, i := d.ArrayLen(b, i, form, 3, "Topics") // checks that the input has 3+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[BeginQuorumEpochRequestTopicData](n, &slabs.beginQuorumEpochRequestPartitionDataList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, form, 3, &m.Topics, &slabs.PartitionData, "Topics")
 	if version == 0 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
@@ -320,11 +318,7 @@ func (m *BeginQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, vers
 	}
 
 	if version >= 1 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "LeaderEndpoints") // checks that the input has 5+ bytes per element
-		if n > cap(m.LeaderEndpoints) || m.LeaderEndpoints == nil {
-			m.LeaderEndpoints = make([]BeginQuorumEpochRequestLeaderEndpoint, n)
-		}
-		m.LeaderEndpoints = m.LeaderEndpoints[:n]
+		i = codec.Array(d, b, i, codec.Compact, 5, &m.LeaderEndpoints, "LeaderEndpoints")
 		for j, list := 0, m.LeaderEndpoints; j < len(list); j++ {
 			elem := &list[j]
 			i = d.CompactString(b, i, &elem.Name, "Name")
@@ -333,17 +327,15 @@ func (m *BeginQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, vers
 			if i < 0 || len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "Port:2"), "LeaderEndpoints", j)
 			}
-			elem.Port = binary.BigEndian.Uint16(b[i:])
+			elem.Port = codec.RunAt(b, i, 2).Uint16(0)
 			i += 2
 
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "LeaderEndpoints", j)
 			}
 		}
-	} else {
-		m.LeaderEndpoints = nil
 	}
 
 	return d.Tags(b, i, form, &m.UnknownTags)
@@ -360,10 +352,10 @@ func (m *BeginQuorumEpochRequestTopicData) encodeClassic(e *codec.Encoder, b []b
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 12)
-		p := b[len(b)-12:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint32(p[4:], uint32(elem.LeaderId))
-		binary.BigEndian.PutUint32(p[8:], uint32(elem.LeaderEpoch))
+		p := codec.LastRun(b, 12)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutInt32(4, elem.LeaderId)
+		p.PutInt32(8, elem.LeaderEpoch)
 
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
@@ -380,27 +372,19 @@ func (m *BeginQuorumEpochRequestTopicData) encodeClassic(e *codec.Encoder, b []b
 func (m *BeginQuorumEpochRequestTopicData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *beginQuorumEpochRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 12, "Partitions") // checks that the input has 12+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.beginQuorumEpochRequestPartitionDataList.Make(n, remaining, (len(b)-i)/12)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 12, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 12 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 LeaderId:4 LeaderEpoch:4"), "Partitions", j)
 		}
-		p := b[i : i+12]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.LeaderId = int32(binary.BigEndian.Uint32(p[4:]))
-		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[8:]))
+		p := codec.RunAt(b, i, 12)
+		elem.PartitionIndex = p.Int32(0)
+		elem.LeaderId = p.Int32(4)
+		elem.LeaderEpoch = p.Int32(8)
 		i += 12
-
-		elem.VoterDirectoryId = kwire.UUID{}
-		codec.DropTags(&elem.UnknownTags)
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -415,11 +399,11 @@ func (m *BeginQuorumEpochRequestTopicData) encodeFlexible(e *codec.Encoder, b []
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 28)
-		p := b[len(b)-28:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		copy(p[4:], elem.VoterDirectoryId[:])
-		binary.BigEndian.PutUint32(p[20:], uint32(elem.LeaderId))
-		binary.BigEndian.PutUint32(p[24:], uint32(elem.LeaderEpoch))
+		p := codec.LastRun(b, 28)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutUUID(4, elem.VoterDirectoryId)
+		p.PutInt32(20, elem.LeaderId)
+		p.PutInt32(24, elem.LeaderEpoch)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -435,24 +419,20 @@ func (m *BeginQuorumEpochRequestTopicData) encodeFlexible(e *codec.Encoder, b []
 func (m *BeginQuorumEpochRequestTopicData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *beginQuorumEpochRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 29, "Partitions") // checks that the input has 29+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.beginQuorumEpochRequestPartitionDataList.Make(n, remaining, (len(b)-i)/29)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 29, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 28 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 VoterDirectoryId:16 LeaderId:4 LeaderEpoch:4"), "Partitions", j)
 		}
-		p := b[i : i+28]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.VoterDirectoryId = kwire.UUID(p[4:])
-		elem.LeaderId = int32(binary.BigEndian.Uint32(p[20:]))
-		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[24:]))
+		p := codec.RunAt(b, i, 28)
+		elem.PartitionIndex = p.Int32(0)
+		elem.VoterDirectoryId = p.UUID(4)
+		elem.LeaderId = p.Int32(20)
+		elem.LeaderEpoch = p.Int32(24)
 		i += 28
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

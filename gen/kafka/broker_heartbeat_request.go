@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -121,16 +119,22 @@ func (m *BrokerHeartbeatRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *BrokerHeartbeatRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *BrokerHeartbeatRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *BrokerHeartbeatRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&brokerHeartbeatRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = BrokerHeartbeatRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &brokerHeartbeatRequestInfo, version)
 }
@@ -138,12 +142,12 @@ func (m *BrokerHeartbeatRequest) DecodeWith(src []byte, version int16, flags kwi
 // encode appends m to b, and records the first error in e.
 func (m *BrokerHeartbeatRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 22)
-	p := b[len(b)-22:]
-	binary.BigEndian.PutUint32(p, uint32(m.BrokerId))
-	binary.BigEndian.PutUint64(p[4:], uint64(m.BrokerEpoch))
-	binary.BigEndian.PutUint64(p[12:], uint64(m.CurrentMetadataOffset))
-	p[20] = codec.BoolByte(m.WantFence)
-	p[21] = codec.BoolByte(m.WantShutDown)
+	p := codec.LastRun(b, 22)
+	p.PutInt32(0, m.BrokerId)
+	p.PutInt64(4, m.BrokerEpoch)
+	p.PutInt64(12, m.CurrentMetadataOffset)
+	p.PutBool(20, m.WantFence)
+	p.PutBool(21, m.WantShutDown)
 
 	if version == 0 {
 		if len(m.OfflineLogDirs) != 0 {
@@ -188,7 +192,7 @@ func (m *BrokerHeartbeatRequest) encodeTags(e *codec.Encoder, b []byte, version 
 	return e.RestOfTags(b, m.UnknownTags, 2)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *BrokerHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.BrokerId, i = d.Int32(b, i, "BrokerId")
@@ -197,19 +201,14 @@ func (m *BrokerHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int, versi
 	m.WantFence, i = d.Bool(b, i, "WantFence")
 	m.WantShutDown, i = d.Bool(b, i, "WantShutDown")
 
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.OfflineLogDirs = nil
-		m.CordonedLogDirs = nil
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *BrokerHeartbeatRequest) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
-	var found [2]bool
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -219,7 +218,8 @@ func (m *BrokerHeartbeatRequest) decodeTags(d *codec.Decoder, b []byte, i int, v
 				t.NotInVersion("OfflineLogDirs")
 				continue
 			}
-			found[0], i = true, t.Start
+			i = t.Start
+			m.OfflineLogDirs = nil
 			i = d.UUIDs(t.Bytes, i, codec.Compact, &m.OfflineLogDirs, nil, 1, "OfflineLogDirs")
 			t.Done(i, "OfflineLogDirs")
 		case 1:
@@ -227,19 +227,13 @@ func (m *BrokerHeartbeatRequest) decodeTags(d *codec.Decoder, b []byte, i int, v
 				t.NotInVersion("CordonedLogDirs")
 				continue
 			}
-			found[1], i = true, t.Start
+			i = t.Start
+			m.CordonedLogDirs = nil
 			i = d.UUIDs(t.Bytes, i, codec.Compact|codec.Nullable, &m.CordonedLogDirs, nil, 1, "CordonedLogDirs")
 			t.Done(i, "CordonedLogDirs")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
-	}
-
-	if !found[0] {
-		m.OfflineLogDirs = nil
-	}
-	if !found[1] {
-		m.CordonedLogDirs = nil
 	}
 	return t.End(d)
 }

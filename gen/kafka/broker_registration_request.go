@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -209,17 +207,23 @@ func (m *BrokerRegistrationRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *BrokerRegistrationRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *BrokerRegistrationRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *BrokerRegistrationRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&brokerRegistrationRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = BrokerRegistrationRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &brokerRegistrationRequestInfo, version)
 }
@@ -244,9 +248,9 @@ func (m *BrokerRegistrationRequestFeature) SetDefaults() { *m = BrokerRegistrati
 
 // encode appends m to b, and records the first error in e.
 func (m *BrokerRegistrationRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.BrokerId))
+	b = codec.AppendInt32(b, m.BrokerId)
 	b = append(e.CompactStringLen(b, len(m.ClusterId), "ClusterId"), m.ClusterId...)
-	b = append(b, m.IncarnationId[:]...)
+	b = codec.AppendUUID(b, m.IncarnationId)
 
 	b = codec.AppendCompactLen(b, len(m.Listeners))
 	if e.Failed() {
@@ -258,9 +262,9 @@ func (m *BrokerRegistrationRequest) encode(e *codec.Encoder, b []byte, version i
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
 
 		b = codec.Extend(b, 4)
-		p := b[len(b)-4:]
-		binary.BigEndian.PutUint16(p, elem.Port)
-		binary.BigEndian.PutUint16(p[2:], uint16(elem.SecurityProtocol))
+		p := codec.LastRun(b, 4)
+		p.PutUint16(0, elem.Port)
+		p.PutInt16(2, elem.SecurityProtocol)
 
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -274,9 +278,9 @@ func (m *BrokerRegistrationRequest) encode(e *codec.Encoder, b []byte, version i
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
 
 		b = codec.Extend(b, 4)
-		p := b[len(b)-4:]
-		binary.BigEndian.PutUint16(p, uint16(elem.MinSupportedVersion))
-		binary.BigEndian.PutUint16(p[2:], uint16(elem.MaxSupportedVersion))
+		p := codec.LastRun(b, 4)
+		p.PutInt16(0, elem.MinSupportedVersion)
+		p.PutInt16(2, elem.MaxSupportedVersion)
 
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -286,7 +290,7 @@ func (m *BrokerRegistrationRequest) encode(e *codec.Encoder, b []byte, version i
 
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Rack), "Rack"), m.Rack)
 	if version >= 1 {
-		b = append(b, codec.BoolByte(m.IsMigratingZkBroker))
+		b = codec.AppendBool(b, m.IsMigratingZkBroker)
 	} else if m.IsMigratingZkBroker {
 		return e.NotInVersion("IsMigratingZkBroker")
 	}
@@ -294,23 +298,19 @@ func (m *BrokerRegistrationRequest) encode(e *codec.Encoder, b []byte, version i
 		b = codec.AppendUUIDs(b, codec.Compact, m.LogDirs)
 	}
 	if version >= 3 {
-		b = binary.BigEndian.AppendUint64(b, uint64(m.PreviousBrokerEpoch))
+		b = codec.AppendInt64(b, m.PreviousBrokerEpoch)
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *BrokerRegistrationRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.BrokerId, i = d.Int32(b, i, "BrokerId")
 	i = d.CompactString(b, i, &m.ClusterId, "ClusterId")
 	m.IncarnationId, i = d.UUID(b, i, "IncarnationId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Listeners") // checks that the input has 7+ bytes per element
-	if n > cap(m.Listeners) || m.Listeners == nil {
-		m.Listeners = make([]BrokerRegistrationRequestListener, n)
-	}
-	m.Listeners = m.Listeners[:n]
+	i = codec.Array(d, b, i, codec.Compact, 7, &m.Listeners, "Listeners")
 	for j, list := 0, m.Listeners; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
@@ -319,23 +319,19 @@ func (m *BrokerRegistrationRequest) decode(d *codec.Decoder, b []byte, i int, ve
 		if i < 0 || len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "Port:2 SecurityProtocol:2"), "Listeners", j)
 		}
-		p := b[i : i+4]
-		elem.Port = binary.BigEndian.Uint16(p)
-		elem.SecurityProtocol = int16(binary.BigEndian.Uint16(p[2:]))
+		p := codec.RunAt(b, i, 4)
+		elem.Port = p.Uint16(0)
+		elem.SecurityProtocol = p.Int16(2)
 		i += 4
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Listeners", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Features") // checks that the input has 6+ bytes per element
-	if n > cap(m.Features) || m.Features == nil {
-		m.Features = make([]BrokerRegistrationRequestFeature, n)
-	}
-	m.Features = m.Features[:n]
+	i = codec.Array(d, b, i, codec.Compact, 6, &m.Features, "Features")
 	for j, list := 0, m.Features; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
@@ -343,12 +339,12 @@ func (m *BrokerRegistrationRequest) decode(d *codec.Decoder, b []byte, i int, ve
 		if i < 0 || len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "MinSupportedVersion:2 MaxSupportedVersion:2"), "Features", j)
 		}
-		p := b[i : i+4]
-		elem.MinSupportedVersion = int16(binary.BigEndian.Uint16(p))
-		elem.MaxSupportedVersion = int16(binary.BigEndian.Uint16(p[2:]))
+		p := codec.RunAt(b, i, 4)
+		elem.MinSupportedVersion = p.Int16(0)
+		elem.MaxSupportedVersion = p.Int16(2)
 		i += 4
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Features", j)
@@ -358,13 +354,9 @@ func (m *BrokerRegistrationRequest) decode(d *codec.Decoder, b []byte, i int, ve
 	i = d.CompactNullString(b, i, &m.Rack, "Rack")
 	if version >= 1 {
 		m.IsMigratingZkBroker, i = d.Bool(b, i, "IsMigratingZkBroker")
-	} else {
-		m.IsMigratingZkBroker = false
 	}
 	if version >= 2 {
 		i = d.UUIDs(b, i, codec.Compact, &m.LogDirs, nil, 1, "LogDirs")
-	} else {
-		m.LogDirs = nil
 	}
 	if version >= 3 {
 		m.PreviousBrokerEpoch, i = d.Int64(b, i, "PreviousBrokerEpoch")

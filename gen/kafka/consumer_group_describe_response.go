@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -239,18 +237,24 @@ func (m *ConsumerGroupDescribeResponse) EncodedSize(version int16) (int, error) 
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ConsumerGroupDescribeResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerGroupDescribeResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ConsumerGroupDescribeResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&consumerGroupDescribeResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs consumerGroupDescribeResponseSlabs
+	*m = ConsumerGroupDescribeResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &consumerGroupDescribeResponseInfo, version)
 }
@@ -313,15 +317,15 @@ func (m *ConsumerGroupDescribeResponseAssignment) SetDefaults() {
 // consumerGroupDescribeResponseSlabs batches the allocations of nested slices.
 // See [codec.Slab].
 type consumerGroupDescribeResponseSlabs struct {
-	consumerGroupDescribeResponseMemberList          codec.Slab[ConsumerGroupDescribeResponseMember]
-	consumerGroupDescribeResponseTopicPartitionsList codec.Slab[ConsumerGroupDescribeResponseTopicPartitions]
-	int32s                                           codec.Slab[int32]
-	strings                                          codec.Slab[string]
+	Member          codec.Slab[ConsumerGroupDescribeResponseMember]
+	TopicPartitions codec.Slab[ConsumerGroupDescribeResponseTopicPartitions]
+	int32s          codec.Slab[int32]
+	strings         codec.Slab[string]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *ConsumerGroupDescribeResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	b = codec.AppendCompactLen(b, len(m.Groups))
 	for j := range m.Groups {
@@ -333,18 +337,12 @@ func (m *ConsumerGroupDescribeResponse) encode(e *codec.Encoder, b []byte, versi
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupDescribeResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups") // checks that the input has 20+ bytes per element
-	if n > cap(m.Groups) || m.Groups == nil {
-		m.Groups = codec.MakeOuter[ConsumerGroupDescribeResponseDescribedGroup](n, &slabs.consumerGroupDescribeResponseMemberList)
-	} else if n > len(m.Groups) {
-		clear(m.Groups[len(m.Groups):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Groups = m.Groups[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 20, &m.Groups, &slabs.Member, "Groups")
 	for j := range m.Groups {
 		if i = m.Groups[j].decode(d, b, i, version, slabs, len(m.Groups)-j); i < 0 {
 			return d.InElement(i, "Groups", j)
@@ -355,15 +353,15 @@ func (m *ConsumerGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int
 }
 
 func (m *ConsumerGroupDescribeResponseDescribedGroup) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = append(e.CompactStringLen(b, len(m.GroupState), "GroupState"), m.GroupState...)
 
 	b = codec.Extend(b, 8)
-	p := b[len(b)-8:]
-	binary.BigEndian.PutUint32(p, uint32(m.GroupEpoch))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.AssignmentEpoch))
+	p := codec.LastRun(b, 8)
+	p.PutInt32(0, m.GroupEpoch)
+	p.PutInt32(4, m.AssignmentEpoch)
 
 	b = append(e.CompactStringLen(b, len(m.AssignorName), "AssignorName"), m.AssignorName...)
 
@@ -377,7 +375,7 @@ func (m *ConsumerGroupDescribeResponseDescribedGroup) encode(e *codec.Encoder, b
 		}
 	}
 
-	b = binary.BigEndian.AppendUint32(b, uint32(m.AuthorizedOperations))
+	b = codec.AppendInt32(b, m.AuthorizedOperations)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -385,7 +383,7 @@ func (m *ConsumerGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
@@ -395,20 +393,14 @@ func (m *ConsumerGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b
 	if i < 0 || len(b)-i < 8 {
 		return d.ShortRun(b, i, "GroupEpoch:4 AssignmentEpoch:4")
 	}
-	p := b[i : i+8]
-	m.GroupEpoch = int32(binary.BigEndian.Uint32(p))
-	m.AssignmentEpoch = int32(binary.BigEndian.Uint32(p[4:]))
+	p := codec.RunAt(b, i, 8)
+	m.GroupEpoch = p.Int32(0)
+	m.AssignmentEpoch = p.Int32(4)
 	i += 8
 
 	i = d.CompactString(b, i, &m.AssignorName, "AssignorName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 16, "Members") // checks that the input has 16+ bytes per element
-	if n > cap(m.Members) || m.Members == nil {
-		m.Members = slabs.consumerGroupDescribeResponseMemberList.Make(n, remaining, (len(b)-i)/16)
-	} else if n > len(m.Members) {
-		clear(m.Members[len(m.Members):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Members = m.Members[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 16, &m.Members, &slabs.Member, remaining, "Members")
 	membersLeft := codec.Groups(remaining, len(m.Members))
 	for j := range m.Members {
 		if i = m.Members[j].decode(d, b, i, version, slabs, membersLeft-j); i < 0 {
@@ -419,7 +411,7 @@ func (m *ConsumerGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "AuthorizedOperations:4")
 	}
-	m.AuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
+	m.AuthorizedOperations = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
@@ -429,7 +421,7 @@ func (m *ConsumerGroupDescribeResponseMember) encode(e *codec.Encoder, b []byte,
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 	b = e.CompactNullString(b, m.InstanceId, "InstanceId")
 	b = e.CompactNullString(b, m.RackId, "RackId")
-	b = binary.BigEndian.AppendUint32(b, uint32(m.MemberEpoch))
+	b = codec.AppendInt32(b, m.MemberEpoch)
 	b = append(e.CompactStringLen(b, len(m.ClientId), "ClientId"), m.ClientId...)
 	b = append(e.CompactStringLen(b, len(m.ClientHost), "ClientHost"), m.ClientHost...)
 	b = e.Strings(b, codec.Compact, m.SubscribedTopicNames, "SubscribedTopicNames")
@@ -441,7 +433,7 @@ func (m *ConsumerGroupDescribeResponseMember) encode(e *codec.Encoder, b []byte,
 		b = e.InField(m.TargetAssignment.encode(e, b, version), "TargetAssignment")
 	}
 	if version >= 1 {
-		b = append(b, byte(m.MemberType))
+		b = codec.AppendInt8(b, m.MemberType)
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
@@ -454,7 +446,7 @@ func (m *ConsumerGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte,
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "MemberEpoch:4")
 	}
-	m.MemberEpoch = int32(binary.BigEndian.Uint32(b[i:]))
+	m.MemberEpoch = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	i = d.CompactString(b, i, &m.ClientId, "ClientId")
@@ -472,7 +464,7 @@ func (m *ConsumerGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte,
 		if i < 0 || len(b)-i < 1 {
 			return d.ShortRun(b, i, "MemberType:1")
 		}
-		m.MemberType = int8(b[i])
+		m.MemberType = codec.RunAt(b, i, 1).Int8(0)
 		i++
 	} else {
 		m.MemberType = -1
@@ -485,7 +477,7 @@ func (m *ConsumerGroupDescribeResponseAssignment) encode(e *codec.Encoder, b []b
 	b = codec.AppendCompactLen(b, len(m.TopicPartitions))
 	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
 		elem := &list[j]
-		b = append(b, elem.TopicId[:]...)
+		b = codec.AppendUUID(b, elem.TopicId)
 		b = append(e.CompactStringLen(b, len(elem.TopicName), "TopicName"), elem.TopicName...)
 		b = codec.AppendCompactInt32s(b, elem.Partitions)
 		b = e.UnknownTags(b, elem.UnknownTags)
@@ -498,25 +490,19 @@ func (m *ConsumerGroupDescribeResponseAssignment) encode(e *codec.Encoder, b []b
 }
 
 func (m *ConsumerGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupDescribeResponseSlabs, remaining int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "TopicPartitions") // checks that the input has 19+ bytes per element
-	if n > cap(m.TopicPartitions) || m.TopicPartitions == nil {
-		m.TopicPartitions = slabs.consumerGroupDescribeResponseTopicPartitionsList.Make(n, remaining, (len(b)-i)/19)
-	} else if n > len(m.TopicPartitions) {
-		clear(m.TopicPartitions[len(m.TopicPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.TopicPartitions = m.TopicPartitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 19, &m.TopicPartitions, &slabs.TopicPartitions, remaining, "TopicPartitions")
 	topicPartitionsLeft := codec.Groups(remaining, len(m.TopicPartitions))
 	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
 			return d.InElement(d.ShortRun(b, i, "TopicId:16"), "TopicPartitions", j)
 		}
-		elem.TopicId = kwire.UUID(b[i:])
+		elem.TopicId = codec.RunAt(b, i, 16).UUID(0)
 		i += 16
 
 		i = d.CompactString(b, i, &elem.TopicName, "TopicName")
 		i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, topicPartitionsLeft-j, "Partitions")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "TopicPartitions", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -172,18 +170,24 @@ func (m *ConsumerGroupHeartbeatRequest) EncodedSize(version int16) (int, error) 
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ConsumerGroupHeartbeatRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerGroupHeartbeatRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ConsumerGroupHeartbeatRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&consumerGroupHeartbeatRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs consumerGroupHeartbeatRequestSlabs
+	*m = ConsumerGroupHeartbeatRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &consumerGroupHeartbeatRequestInfo, version)
 }
@@ -210,10 +214,10 @@ type consumerGroupHeartbeatRequestSlabs struct {
 func (m *ConsumerGroupHeartbeatRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.MemberEpoch))
+	b = codec.AppendInt32(b, m.MemberEpoch)
 	b = e.CompactNullString(b, m.InstanceId, "InstanceId")
 	b = e.CompactNullString(b, m.RackId, "RackId")
-	b = binary.BigEndian.AppendUint32(b, uint32(m.RebalanceTimeoutMs))
+	b = codec.AppendInt32(b, m.RebalanceTimeoutMs)
 	b = e.Strings(b, codec.Compact|codec.Nullable, m.SubscribedTopicNames, "SubscribedTopicNames")
 	if version >= 1 {
 		b = e.CompactNullString(b, m.SubscribedTopicRegex, "SubscribedTopicRegex")
@@ -228,7 +232,7 @@ func (m *ConsumerGroupHeartbeatRequest) encode(e *codec.Encoder, b []byte, versi
 	}
 	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
 		elem := &list[j]
-		b = append(b, elem.TopicId[:]...)
+		b = codec.AppendUUID(b, elem.TopicId)
 		b = codec.AppendCompactInt32s(b, elem.Partitions)
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -240,7 +244,7 @@ func (m *ConsumerGroupHeartbeatRequest) encode(e *codec.Encoder, b []byte, versi
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupHeartbeatRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
@@ -252,32 +256,20 @@ func (m *ConsumerGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int
 	i = d.Strings(b, i, codec.Compact|codec.Nullable, &m.SubscribedTopicNames, nil, 1, "SubscribedTopicNames")
 	if version >= 1 {
 		i = d.CompactNullString(b, i, &m.SubscribedTopicRegex, "SubscribedTopicRegex")
-	} else {
-		m.SubscribedTopicRegex = kwire.NullString{}
 	}
 	i = d.CompactNullString(b, i, &m.ServerAssignor, "ServerAssignor")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 18, "TopicPartitions") // checks that the input has 18+ bytes per element
-	if n < 0 {
-		m.TopicPartitions = nil
-	} else {
-		if n > cap(m.TopicPartitions) || m.TopicPartitions == nil {
-			m.TopicPartitions = make([]ConsumerGroupHeartbeatRequestTopicPartitions, n)
-		} else if n > len(m.TopicPartitions) {
-			clear(m.TopicPartitions[len(m.TopicPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.TopicPartitions = m.TopicPartitions[:n]
-	}
+	i = codec.Array(d, b, i, codec.Compact|codec.Nullable, 18, &m.TopicPartitions, "TopicPartitions")
 	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
 			return d.InElement(d.ShortRun(b, i, "TopicId:16"), "TopicPartitions", j)
 		}
-		elem.TopicId = kwire.UUID(b[i:])
+		elem.TopicId = codec.RunAt(b, i, 16).UUID(0)
 		i += 16
 
 		i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.TopicPartitions)-j, "Partitions")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "TopicPartitions", j)

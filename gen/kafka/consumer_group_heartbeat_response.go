@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -144,18 +142,24 @@ func (m *ConsumerGroupHeartbeatResponse) EncodedSize(version int16) (int, error)
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ConsumerGroupHeartbeatResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerGroupHeartbeatResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ConsumerGroupHeartbeatResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&consumerGroupHeartbeatResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs consumerGroupHeartbeatResponseSlabs
+	*m = ConsumerGroupHeartbeatResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &consumerGroupHeartbeatResponseInfo, version)
 }
@@ -187,24 +191,24 @@ func (m *ConsumerGroupHeartbeatResponseTopicPartitions) SetDefaults() {
 // consumerGroupHeartbeatResponseSlabs batches the allocations of nested
 // slices. See [codec.Slab].
 type consumerGroupHeartbeatResponseSlabs struct {
-	consumerGroupHeartbeatResponseTopicPartitionsList codec.Slab[ConsumerGroupHeartbeatResponseTopicPartitions]
-	int32s                                            codec.Slab[int32]
+	TopicPartitions codec.Slab[ConsumerGroupHeartbeatResponseTopicPartitions]
+	int32s          codec.Slab[int32]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *ConsumerGroupHeartbeatResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	b = e.CompactNullString(b, m.MemberId, "MemberId")
 
 	b = codec.Extend(b, 8)
-	p = b[len(b)-8:]
-	binary.BigEndian.PutUint32(p, uint32(m.MemberEpoch))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.HeartbeatIntervalMs))
+	p = codec.LastRun(b, 8)
+	p.PutInt32(0, m.MemberEpoch)
+	p.PutInt32(4, m.HeartbeatIntervalMs)
 
 	if m.Assignment == nil {
 		b = append(b, 0xff) // null
@@ -214,7 +218,7 @@ func (m *ConsumerGroupHeartbeatResponse) encode(e *codec.Encoder, b []byte, vers
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupHeartbeatResponseSlabs) int {
 	var present bool
@@ -224,12 +228,8 @@ func (m *ConsumerGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i in
 	i = d.CompactNullString(b, i, &m.MemberId, "MemberId")
 	m.MemberEpoch, i = d.Int32(b, i, "MemberEpoch")
 	m.HeartbeatIntervalMs, i = d.Int32(b, i, "HeartbeatIntervalMs")
-	if present, i = d.Present(b, i, "Assignment"); !present {
-		m.Assignment = nil
-	} else {
-		if m.Assignment == nil {
-			m.Assignment = new(ConsumerGroupHeartbeatResponseAssignment)
-		}
+	if present, i = d.Present(b, i, "Assignment"); present {
+		m.Assignment = codec.NewAlone[ConsumerGroupHeartbeatResponseAssignment](d)
 		i = d.InField(m.Assignment.decode(d, b, i, version, slabs, 1), "Assignment")
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
@@ -239,7 +239,7 @@ func (m *ConsumerGroupHeartbeatResponseAssignment) encode(e *codec.Encoder, b []
 	b = codec.AppendCompactLen(b, len(m.TopicPartitions))
 	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
 		elem := &list[j]
-		b = append(b, elem.TopicId[:]...)
+		b = codec.AppendUUID(b, elem.TopicId)
 		b = codec.AppendCompactInt32s(b, elem.Partitions)
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -252,24 +252,18 @@ func (m *ConsumerGroupHeartbeatResponseAssignment) encode(e *codec.Encoder, b []
 }
 
 func (m *ConsumerGroupHeartbeatResponseAssignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerGroupHeartbeatResponseSlabs, remaining int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "TopicPartitions") // checks that the input has 18+ bytes per element
-	if n > cap(m.TopicPartitions) || m.TopicPartitions == nil {
-		m.TopicPartitions = slabs.consumerGroupHeartbeatResponseTopicPartitionsList.Make(n, remaining, (len(b)-i)/18)
-	} else if n > len(m.TopicPartitions) {
-		clear(m.TopicPartitions[len(m.TopicPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.TopicPartitions = m.TopicPartitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 18, &m.TopicPartitions, &slabs.TopicPartitions, remaining, "TopicPartitions")
 	topicPartitionsLeft := codec.Groups(remaining, len(m.TopicPartitions))
 	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
 			return d.InElement(d.ShortRun(b, i, "TopicId:16"), "TopicPartitions", j)
 		}
-		elem.TopicId = kwire.UUID(b[i:])
+		elem.TopicId = codec.RunAt(b, i, 16).UUID(0)
 		i += 16
 
 		i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, topicPartitionsLeft-j, "Partitions")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "TopicPartitions", j)

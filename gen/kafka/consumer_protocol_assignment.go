@@ -110,17 +110,23 @@ func (m *ConsumerProtocolAssignment) EncodeBuffers(v *kwire.Vector, version int1
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ConsumerProtocolAssignment) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerProtocolAssignment) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ConsumerProtocolAssignment) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 3 {
 		return codec.Unsupported(&consumerProtocolAssignmentInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	var slabs consumerProtocolAssignmentSlabs
+	*m = ConsumerProtocolAssignment{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &consumerProtocolAssignmentInfo, version)
 }
@@ -160,17 +166,11 @@ func (m *ConsumerProtocolAssignment) encode(e *codec.Encoder, b []byte, version 
 	return b
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerProtocolAssignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerProtocolAssignmentSlabs) int {
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "AssignedPartitions") // checks that the input has 6+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.AssignedPartitions) || m.AssignedPartitions == nil {
-		m.AssignedPartitions = make([]ConsumerProtocolAssignmentTopicPartition, n)
-	} else if n > len(m.AssignedPartitions) {
-		clear(m.AssignedPartitions[len(m.AssignedPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.AssignedPartitions = m.AssignedPartitions[:n]
+	i = codec.Array(d, b, i, codec.Classic, 6, &m.AssignedPartitions, "AssignedPartitions")
+	d.ExpectTopics(len(m.AssignedPartitions))
 	for j, list := 0, m.AssignedPartitions; j < len(list); j++ {
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.Topic, "Topic")

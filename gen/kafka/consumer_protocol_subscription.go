@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -148,17 +146,23 @@ func (m *ConsumerProtocolSubscription) EncodeBuffers(v *kwire.Vector, version in
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ConsumerProtocolSubscription) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConsumerProtocolSubscription) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ConsumerProtocolSubscription) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 3 {
 		return codec.Unsupported(&consumerProtocolSubscriptionInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	var slabs consumerProtocolSubscriptionSlabs
+	*m = ConsumerProtocolSubscription{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &consumerProtocolSubscriptionInfo, version)
 }
@@ -203,7 +207,7 @@ func (m *ConsumerProtocolSubscription) encode(e *codec.Encoder, b []byte, versio
 	}
 
 	if version >= 2 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationId))
+		b = codec.AppendInt32(b, m.GenerationId)
 	}
 	if version >= 3 {
 		b = e.ClassicNullString(b, m.RackId, "RackId")
@@ -211,21 +215,14 @@ func (m *ConsumerProtocolSubscription) encode(e *codec.Encoder, b []byte, versio
 	return b
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ConsumerProtocolSubscription) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *consumerProtocolSubscriptionSlabs) int {
-	var n int
 	i = d.Strings(b, i, codec.Classic, &m.Topics, nil, 1, "Topics")
 	i = d.ClassicBytes(b, i, codec.Classic|codec.Nullable, &m.UserData, "UserData")
 
 	if version >= 1 {
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 6, "OwnedPartitions") // checks that the input has 6+ bytes per element
-		if n > cap(m.OwnedPartitions) || m.OwnedPartitions == nil {
-			m.OwnedPartitions = make([]ConsumerProtocolSubscriptionTopicPartition, n)
-		} else if n > len(m.OwnedPartitions) {
-			clear(m.OwnedPartitions[len(m.OwnedPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.OwnedPartitions = m.OwnedPartitions[:n]
+		i = codec.Array(d, b, i, codec.Classic, 6, &m.OwnedPartitions, "OwnedPartitions")
 		for j, list := 0, m.OwnedPartitions; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.Topic, "Topic")
@@ -234,8 +231,6 @@ func (m *ConsumerProtocolSubscription) decode(d *codec.Decoder, b []byte, i int,
 				return d.InElement(i, "OwnedPartitions", j)
 			}
 		}
-	} else {
-		m.OwnedPartitions = nil
 	}
 
 	if version >= 2 {
@@ -245,8 +240,6 @@ func (m *ConsumerProtocolSubscription) decode(d *codec.Decoder, b []byte, i int,
 	}
 	if version >= 3 {
 		i = d.ClassicNullString(b, i, &m.RackId, "RackId")
-	} else {
-		m.RackId = kwire.NullString{}
 	}
 	return i
 }

@@ -133,17 +133,23 @@ func (m *CreateAclsRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *CreateAclsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *CreateAclsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *CreateAclsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&createAclsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = CreateAclsRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &createAclsRequestInfo, version)
 }
@@ -172,16 +178,16 @@ func (m *CreateAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []
 		b = codec.AppendClassicLen(b, len(m.Creations))
 		for j, list := 0, m.Creations; j < len(list); j++ {
 			elem := &list[j]
-			b = append(b, byte(elem.ResourceType))
+			b = codec.AppendInt8(b, elem.ResourceType)
 			b = append(e.ClassicStringLen(b, len(elem.ResourceName), "ResourceName"), elem.ResourceName...)
-			b = append(b, byte(elem.ResourcePatternType))
+			b = codec.AppendInt8(b, elem.ResourcePatternType)
 			b = append(e.ClassicStringLen(b, len(elem.Principal), "Principal"), elem.Principal...)
 			b = append(e.ClassicStringLen(b, len(elem.Host), "Host"), elem.Host...)
 
 			b = codec.Extend(b, 2)
-			p := b[len(b)-2:]
-			p[0] = byte(elem.Operation)
-			p[1] = byte(elem.PermissionType)
+			p := codec.LastRun(b, 2)
+			p.PutInt8(0, elem.Operation)
+			p.PutInt8(1, elem.PermissionType)
 
 			if !elem.UnknownTags.IsEmpty() {
 				return e.InElement(e.NotFlexible(), "Creations", j)
@@ -201,16 +207,16 @@ func (m *CreateAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []
 	b = codec.AppendCompactLen(b, len(m.Creations))
 	for j, list := 0, m.Creations; j < len(list); j++ {
 		elem := &list[j]
-		b = append(b, byte(elem.ResourceType))
+		b = codec.AppendInt8(b, elem.ResourceType)
 		b = append(e.CompactStringLen(b, len(elem.ResourceName), "ResourceName"), elem.ResourceName...)
-		b = append(b, byte(elem.ResourcePatternType))
+		b = codec.AppendInt8(b, elem.ResourcePatternType)
 		b = append(e.CompactStringLen(b, len(elem.Principal), "Principal"), elem.Principal...)
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
 
 		b = codec.Extend(b, 2)
-		p := b[len(b)-2:]
-		p[0] = byte(elem.Operation)
-		p[1] = byte(elem.PermissionType)
+		p := codec.LastRun(b, 2)
+		p.PutInt8(0, elem.Operation)
+		p.PutInt8(1, elem.PermissionType)
 
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -221,22 +227,18 @@ func (m *CreateAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *CreateAclsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form, 8, "Creations") // checks that the input has 8+ bytes per element
-	if n > cap(m.Creations) || m.Creations == nil {
-		m.Creations = make([]CreateAclsRequestAclCreation, n)
-	}
-	m.Creations = m.Creations[:n]
+	i = codec.Array(d, b, i, form, 8, &m.Creations, "Creations")
 	if version <= 1 { // not flexible
 		for j, list := 0, m.Creations; j < len(list); j++ {
 			elem := &list[j]
 			if len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "ResourceType:1"), "Creations", j)
 			}
-			elem.ResourceType = int8(b[i])
+			elem.ResourceType = codec.RunAt(b, i, 1).Int8(0)
 			i++
 
 			i = d.ClassicString(b, i, &elem.ResourceName, "ResourceName")
@@ -244,7 +246,7 @@ func (m *CreateAclsRequest) decode(d *codec.Decoder, b []byte, i int, version in
 			if i < 0 || len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "ResourcePatternType:1"), "Creations", j)
 			}
-			elem.ResourcePatternType = int8(b[i])
+			elem.ResourcePatternType = codec.RunAt(b, i, 1).Int8(0)
 			i++
 
 			i = d.ClassicString(b, i, &elem.Principal, "Principal")
@@ -253,12 +255,10 @@ func (m *CreateAclsRequest) decode(d *codec.Decoder, b []byte, i int, version in
 			if i < 0 || len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "Operation:1 PermissionType:1"), "Creations", j)
 			}
-			p := b[i : i+2]
-			elem.Operation = int8(p[0])
-			elem.PermissionType = int8(p[1])
+			p := codec.RunAt(b, i, 2)
+			elem.Operation = p.Int8(0)
+			elem.PermissionType = p.Int8(1)
 			i += 2
-
-			codec.DropTags(&elem.UnknownTags)
 		}
 	} else {
 		for j, list := 0, m.Creations; j < len(list); j++ {
@@ -266,7 +266,7 @@ func (m *CreateAclsRequest) decode(d *codec.Decoder, b []byte, i int, version in
 			if len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "ResourceType:1"), "Creations", j)
 			}
-			elem.ResourceType = int8(b[i])
+			elem.ResourceType = codec.RunAt(b, i, 1).Int8(0)
 			i++
 
 			i = d.CompactString(b, i, &elem.ResourceName, "ResourceName")
@@ -274,7 +274,7 @@ func (m *CreateAclsRequest) decode(d *codec.Decoder, b []byte, i int, version in
 			if i < 0 || len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "ResourcePatternType:1"), "Creations", j)
 			}
-			elem.ResourcePatternType = int8(b[i])
+			elem.ResourcePatternType = codec.RunAt(b, i, 1).Int8(0)
 			i++
 
 			i = d.CompactString(b, i, &elem.Principal, "Principal")
@@ -283,12 +283,12 @@ func (m *CreateAclsRequest) decode(d *codec.Decoder, b []byte, i int, version in
 			if i < 0 || len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "Operation:1 PermissionType:1"), "Creations", j)
 			}
-			p := b[i : i+2]
-			elem.Operation = int8(p[0])
-			elem.PermissionType = int8(p[1])
+			p := codec.RunAt(b, i, 2)
+			elem.Operation = p.Int8(0)
+			elem.PermissionType = p.Int8(1)
 			i += 2
 
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Creations", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -99,17 +97,23 @@ func (m *CreateAclsResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *CreateAclsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *CreateAclsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *CreateAclsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&createAclsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = CreateAclsResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &createAclsResponseInfo, version)
 }
@@ -132,12 +136,12 @@ func (m *CreateAclsResponseAclCreationResult) SetDefaults() {
 // encode appends m to b, and records the first error in e.
 func (m *CreateAclsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 1 { // not flexible
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 		b = codec.AppendClassicLen(b, len(m.Results))
 		for j, list := 0, m.Results; j < len(list); j++ {
 			elem := &list[j]
-			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+			b = codec.AppendErrorCode(b, elem.ErrorCode)
 			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 			if !elem.UnknownTags.IsEmpty() {
 				return e.InElement(e.NotFlexible(), "Results", j)
@@ -154,12 +158,12 @@ func (m *CreateAclsResponse) encode(e *codec.Encoder, b []byte, version int16) [
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	b = codec.AppendCompactLen(b, len(m.Results))
 	for j, list := 0, m.Results; j < len(list); j++ {
 		elem := &list[j]
-		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+		b = codec.AppendErrorCode(b, elem.ErrorCode)
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -170,29 +174,24 @@ func (m *CreateAclsResponse) encode(e *codec.Encoder, b []byte, version int16) [
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *CreateAclsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ArrayLen(b, i, form, 4, "Results") // checks that the input has 4+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.Results) || m.Results == nil {
-		m.Results = make([]CreateAclsResponseAclCreationResult, n)
-	}
-	m.Results = m.Results[:n]
+	i = codec.Array(d, b, i, form, 4, &m.Results, "Results")
+	d.ExpectTopics(len(m.Results))
 	if version <= 1 { // not flexible
 		for j, list := 0, m.Results; j < len(list); j++ {
 			elem := &list[j]
 			if len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Results", j)
 			}
-			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+			elem.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 			i += 2
 
 			i = d.ClassicNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
-			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Results", j)
 			}
@@ -203,11 +202,11 @@ func (m *CreateAclsResponse) decode(d *codec.Decoder, b []byte, i int, version i
 			if len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Results", j)
 			}
-			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+			elem.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 			i += 2
 
 			i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Results", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -128,17 +126,23 @@ func (m *CreateDelegationTokenRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *CreateDelegationTokenRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *CreateDelegationTokenRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *CreateDelegationTokenRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&createDelegationTokenRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = CreateDelegationTokenRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &createDelegationTokenRequestInfo, version)
 }
@@ -178,7 +182,7 @@ func (m *CreateDelegationTokenRequest) encode(e *codec.Encoder, b []byte, versio
 			}
 		}
 
-		b = binary.BigEndian.AppendUint64(b, uint64(m.MaxLifetimeMs))
+		b = codec.AppendInt64(b, m.MaxLifetimeMs)
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
@@ -212,11 +216,11 @@ func (m *CreateDelegationTokenRequest) encode(e *codec.Encoder, b []byte, versio
 		}
 	}
 
-	b = binary.BigEndian.AppendUint64(b, uint64(m.MaxLifetimeMs))
+	b = codec.AppendInt64(b, m.MaxLifetimeMs)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *CreateDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
@@ -228,17 +232,12 @@ func (m *CreateDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i int,
 		m.OwnerPrincipalName = kwire.StringOf("")
 	}
 
-	n, i := d.ArrayLen(b, i, form, 3, "Renewers") // checks that the input has 3+ bytes per element
-	if n > cap(m.Renewers) || m.Renewers == nil {
-		m.Renewers = make([]CreateDelegationTokenRequestCreatableRenewers, n)
-	}
-	m.Renewers = m.Renewers[:n]
+	i = codec.Array(d, b, i, form, 3, &m.Renewers, "Renewers")
 	if version <= 1 { // not flexible
 		for j, list := 0, m.Renewers; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.PrincipalType, "PrincipalType")
 			i = d.ClassicString(b, i, &elem.PrincipalName, "PrincipalName")
-			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Renewers", j)
 			}
@@ -248,7 +247,7 @@ func (m *CreateDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i int,
 			elem := &list[j]
 			i = d.CompactString(b, i, &elem.PrincipalType, "PrincipalType")
 			i = d.CompactString(b, i, &elem.PrincipalName, "PrincipalName")
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Renewers", j)

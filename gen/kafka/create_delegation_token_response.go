@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -133,16 +131,22 @@ func (m *CreateDelegationTokenResponse) EncodeBuffers(v *kwire.Vector, version i
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *CreateDelegationTokenResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *CreateDelegationTokenResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *CreateDelegationTokenResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&createDelegationTokenResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = CreateDelegationTokenResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &createDelegationTokenResponseInfo, version)
 }
@@ -150,7 +154,7 @@ func (m *CreateDelegationTokenResponse) DecodeWith(src []byte, version int16, fl
 // encode appends m to b, and records the first error in e.
 func (m *CreateDelegationTokenResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 1 { // not flexible
-		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendErrorCode(b, m.ErrorCode)
 		b = append(e.ClassicStringLen(b, len(m.PrincipalType), "PrincipalType"), m.PrincipalType...)
 		b = append(e.ClassicStringLen(b, len(m.PrincipalName), "PrincipalName"), m.PrincipalName...)
 		if m.TokenRequesterPrincipalType != "" {
@@ -161,15 +165,15 @@ func (m *CreateDelegationTokenResponse) encode(e *codec.Encoder, b []byte, versi
 		}
 
 		b = codec.Extend(b, 24)
-		p := b[len(b)-24:]
-		binary.BigEndian.PutUint64(p, uint64(m.IssueTimestampMs))
-		binary.BigEndian.PutUint64(p[8:], uint64(m.ExpiryTimestampMs))
-		binary.BigEndian.PutUint64(p[16:], uint64(m.MaxTimestampMs))
+		p := codec.LastRun(b, 24)
+		p.PutInt64(0, m.IssueTimestampMs)
+		p.PutInt64(8, m.ExpiryTimestampMs)
+		p.PutInt64(16, m.MaxTimestampMs)
 
 		b = append(e.ClassicStringLen(b, len(m.TokenId), "TokenId"), m.TokenId...)
 		b = codec.AppendClassicLen(b, len(m.Hmac))
 		b = e.Content(b, m.Hmac)
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendInt32(b, m.ThrottleTimeMs)
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
@@ -177,7 +181,7 @@ func (m *CreateDelegationTokenResponse) encode(e *codec.Encoder, b []byte, versi
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	b = append(e.CompactStringLen(b, len(m.PrincipalType), "PrincipalType"), m.PrincipalType...)
 	b = append(e.CompactStringLen(b, len(m.PrincipalName), "PrincipalName"), m.PrincipalName...)
 	if version >= 3 {
@@ -193,19 +197,18 @@ func (m *CreateDelegationTokenResponse) encode(e *codec.Encoder, b []byte, versi
 	}
 
 	b = codec.Extend(b, 24)
-	p := b[len(b)-24:]
-	binary.BigEndian.PutUint64(p, uint64(m.IssueTimestampMs))
-	binary.BigEndian.PutUint64(p[8:], uint64(m.ExpiryTimestampMs))
-	binary.BigEndian.PutUint64(p[16:], uint64(m.MaxTimestampMs))
+	p := codec.LastRun(b, 24)
+	p.PutInt64(0, m.IssueTimestampMs)
+	p.PutInt64(8, m.ExpiryTimestampMs)
+	p.PutInt64(16, m.MaxTimestampMs)
 
 	b = append(e.CompactStringLen(b, len(m.TokenId), "TokenId"), m.TokenId...)
-	b = codec.AppendCompactLen(b, len(m.Hmac))
-	b = e.Content(b, m.Hmac)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = e.CompactBytes(b, codec.Compact, m.Hmac)
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *CreateDelegationTokenResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
@@ -215,9 +218,6 @@ func (m *CreateDelegationTokenResponse) decode(d *codec.Decoder, b []byte, i int
 	if version >= 3 {
 		i = d.CompactString(b, i, &m.TokenRequesterPrincipalType, "TokenRequesterPrincipalType")
 		i = d.CompactString(b, i, &m.TokenRequesterPrincipalName, "TokenRequesterPrincipalName")
-	} else {
-		m.TokenRequesterPrincipalType = ""
-		m.TokenRequesterPrincipalName = ""
 	}
 	m.IssueTimestampMs, i = d.Int64(b, i, "IssueTimestampMs")
 	m.ExpiryTimestampMs, i = d.Int64(b, i, "ExpiryTimestampMs")

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -139,18 +137,24 @@ func (m *CreatePartitionsRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *CreatePartitionsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *CreatePartitionsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *CreatePartitionsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 3 {
 		return codec.Unsupported(&createPartitionsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs createPartitionsRequestSlabs
+	*m = CreatePartitionsRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &createPartitionsRequestInfo, version)
 }
@@ -185,8 +189,8 @@ func (m *CreatePartitionsRequestAssignment) SetDefaults() { *m = CreatePartition
 // createPartitionsRequestSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type createPartitionsRequestSlabs struct {
-	createPartitionsRequestAssignmentList codec.Slab[CreatePartitionsRequestAssignment]
-	int32s                                codec.Slab[int32]
+	Assignment codec.Slab[CreatePartitionsRequestAssignment]
+	int32s     codec.Slab[int32]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -200,9 +204,9 @@ func (m *CreatePartitionsRequest) encode(e *codec.Encoder, b []byte, version int
 		}
 
 		b = codec.Extend(b, 5)
-		p := b[len(b)-5:]
-		binary.BigEndian.PutUint32(p, uint32(m.TimeoutMs))
-		p[4] = codec.BoolByte(m.ValidateOnly)
+		p := codec.LastRun(b, 5)
+		p.PutInt32(0, m.TimeoutMs)
+		p.PutBool(4, m.ValidateOnly)
 
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
@@ -219,25 +223,19 @@ func (m *CreatePartitionsRequest) encode(e *codec.Encoder, b []byte, version int
 	}
 
 	b = codec.Extend(b, 5)
-	p := b[len(b)-5:]
-	binary.BigEndian.PutUint32(p, uint32(m.TimeoutMs))
-	p[4] = codec.BoolByte(m.ValidateOnly)
+	p := codec.LastRun(b, 5)
+	p.PutInt32(0, m.TimeoutMs)
+	p.PutBool(4, m.ValidateOnly)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *CreatePartitionsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *createPartitionsRequestSlabs) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form, 7, "Topics") // checks that the input has 7+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[CreatePartitionsRequestTopic](n, &slabs.createPartitionsRequestAssignmentList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, form, 7, &m.Topics, &slabs.Assignment, "Topics")
+	d.ExpectTopics(len(m.Topics))
 	if version <= 1 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
@@ -260,7 +258,7 @@ func (m *CreatePartitionsRequest) decode(d *codec.Decoder, b []byte, i int, vers
 // encodeClassic is for versions before 2.
 func (m *CreatePartitionsRequestTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.Count))
+	b = codec.AppendInt32(b, m.Count)
 
 	b = codec.AppendClassicLen(b, codec.NullableLen(m.Assignments))
 	if e.Failed() {
@@ -287,38 +285,26 @@ func (m *CreatePartitionsRequestTopic) decodeClassic(d *codec.Decoder, b []byte,
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "Count:4")
 	}
-	m.Count = int32(binary.BigEndian.Uint32(b[i:]))
+	m.Count = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic|codec.Nullable, 4, "Assignments") // checks that the input has 4+ bytes per element
-	if n < 0 {
-		m.Assignments = nil
-	} else {
-		if n > cap(m.Assignments) || m.Assignments == nil {
-			m.Assignments = slabs.createPartitionsRequestAssignmentList.Make(n, remaining, (len(b)-i)/4)
-		} else if n > len(m.Assignments) {
-			clear(m.Assignments[len(m.Assignments):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.Assignments = m.Assignments[:n]
-	}
+	i = codec.InnerArray(d, b, i, codec.Classic|codec.Nullable, 4, &m.Assignments, &slabs.Assignment, remaining, "Assignments")
 	assignmentsLeft := codec.Groups(remaining, len(m.Assignments))
 	for j, list := 0, m.Assignments; j < len(list); j++ {
 		elem := &list[j]
 		i = d.ClassicInt32s(b, i, &elem.BrokerIds, &slabs.int32s, assignmentsLeft-j, "BrokerIds")
-		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Assignments", j)
 		}
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
 // encodeFlexible is for version 2 and later.
 func (m *CreatePartitionsRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.Count))
+	b = codec.AppendInt32(b, m.Count)
 
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.Assignments))
 	if e.Failed() {
@@ -344,25 +330,15 @@ func (m *CreatePartitionsRequestTopic) decodeFlexible(d *codec.Decoder, b []byte
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "Count:4")
 	}
-	m.Count = int32(binary.BigEndian.Uint32(b[i:]))
+	m.Count = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 2, "Assignments") // checks that the input has 2+ bytes per element
-	if n < 0 {
-		m.Assignments = nil
-	} else {
-		if n > cap(m.Assignments) || m.Assignments == nil {
-			m.Assignments = slabs.createPartitionsRequestAssignmentList.Make(n, remaining, (len(b)-i)/2)
-		} else if n > len(m.Assignments) {
-			clear(m.Assignments[len(m.Assignments):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.Assignments = m.Assignments[:n]
-	}
+	i = codec.InnerArray(d, b, i, codec.Compact|codec.Nullable, 2, &m.Assignments, &slabs.Assignment, remaining, "Assignments")
 	assignmentsLeft := codec.Groups(remaining, len(m.Assignments))
 	for j, list := 0, m.Assignments; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactInt32s(b, i, &elem.BrokerIds, &slabs.int32s, assignmentsLeft-j, "BrokerIds")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Assignments", j)

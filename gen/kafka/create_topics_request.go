@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -197,18 +195,24 @@ func (m *CreateTopicsRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *CreateTopicsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *CreateTopicsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *CreateTopicsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 2 || version > 7 {
 		return codec.Unsupported(&createTopicsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs createTopicsRequestSlabs
+	*m = CreateTopicsRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &createTopicsRequestInfo, version)
 }
@@ -275,9 +279,9 @@ func (m *CreateTopicsRequestCreatableTopicConfig) SetDefaults() {
 // createTopicsRequestSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type createTopicsRequestSlabs struct {
-	createTopicsRequestCreatableReplicaAssignmentList codec.Slab[CreateTopicsRequestCreatableReplicaAssignment]
-	createTopicsRequestCreatableTopicConfigList       codec.Slab[CreateTopicsRequestCreatableTopicConfig]
-	int32s                                            codec.Slab[int32]
+	CreatableReplicaAssignment codec.Slab[CreateTopicsRequestCreatableReplicaAssignment]
+	CreatableTopicConfig       codec.Slab[CreateTopicsRequestCreatableTopicConfig]
+	int32s                     codec.Slab[int32]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -291,9 +295,9 @@ func (m *CreateTopicsRequest) encode(e *codec.Encoder, b []byte, version int16) 
 		}
 
 		b = codec.Extend(b, 5)
-		p := b[len(b)-5:]
-		binary.BigEndian.PutUint32(p, uint32(m.TimeoutMs))
-		p[4] = codec.BoolByte(m.ValidateOnly)
+		p := codec.LastRun(b, 5)
+		p.PutInt32(0, m.TimeoutMs)
+		p.PutBool(4, m.ValidateOnly)
 
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
@@ -310,24 +314,18 @@ func (m *CreateTopicsRequest) encode(e *codec.Encoder, b []byte, version int16) 
 	}
 
 	b = codec.Extend(b, 5)
-	p := b[len(b)-5:]
-	binary.BigEndian.PutUint32(p, uint32(m.TimeoutMs))
-	p[4] = codec.BoolByte(m.ValidateOnly)
+	p := codec.LastRun(b, 5)
+	p.PutInt32(0, m.TimeoutMs)
+	p.PutBool(4, m.ValidateOnly)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *CreateTopicsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsRequestSlabs) int {
 	form := codec.FormOf(version >= 5)
-	n, i := d.ArrayLen(b, i, form, 10, "Topics") // checks that the input has 10+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[CreateTopicsRequestCreatableTopic](n, &slabs.createTopicsRequestCreatableReplicaAssignmentList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, form, 10, &m.Topics, &slabs.CreatableReplicaAssignment, "Topics")
 	if version <= 4 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
@@ -352,9 +350,9 @@ func (m *CreateTopicsRequestCreatableTopic) encodeClassic(e *codec.Encoder, b []
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
 
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.NumPartitions))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ReplicationFactor))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.NumPartitions)
+	p.PutInt16(4, m.ReplicationFactor)
 
 	b = codec.AppendClassicLen(b, len(m.Assignments))
 	if e.Failed() {
@@ -362,7 +360,7 @@ func (m *CreateTopicsRequestCreatableTopic) encodeClassic(e *codec.Encoder, b []
 	}
 	for j, list := 0, m.Assignments; j < len(list); j++ {
 		elem := &list[j]
-		b = binary.BigEndian.AppendUint32(b, uint32(elem.PartitionIndex))
+		b = codec.AppendInt32(b, elem.PartitionIndex)
 		b = codec.AppendClassicInt32s(b, elem.BrokerIds)
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Assignments", j)
@@ -395,50 +393,37 @@ func (m *CreateTopicsRequestCreatableTopic) decodeClassic(d *codec.Decoder, b []
 	if i < 0 || len(b)-i < 6 {
 		return d.ShortRun(b, i, "NumPartitions:4 ReplicationFactor:2")
 	}
-	p := b[i : i+6]
-	m.NumPartitions = int32(binary.BigEndian.Uint32(p))
-	m.ReplicationFactor = int16(binary.BigEndian.Uint16(p[4:]))
+	p := codec.RunAt(b, i, 6)
+	m.NumPartitions = p.Int32(0)
+	m.ReplicationFactor = p.Int16(4)
 	i += 6
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 8, "Assignments") // checks that the input has 8+ bytes per element
-	if n > cap(m.Assignments) || m.Assignments == nil {
-		m.Assignments = slabs.createTopicsRequestCreatableReplicaAssignmentList.Make(n, remaining, (len(b)-i)/8)
-	} else if n > len(m.Assignments) {
-		clear(m.Assignments[len(m.Assignments):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Assignments = m.Assignments[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 8, &m.Assignments, &slabs.CreatableReplicaAssignment, remaining, "Assignments")
 	assignmentsLeft := codec.Groups(remaining, len(m.Assignments))
 	for j, list := 0, m.Assignments; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4"), "Assignments", j)
 		}
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(b[i:]))
+		elem.PartitionIndex = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 
 		i = d.ClassicInt32s(b, i, &elem.BrokerIds, &slabs.int32s, assignmentsLeft-j, "BrokerIds")
-		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Assignments", j)
 		}
 	}
 
-	n, i = d.ClassicArrayLen(b, i, codec.Classic, 4, "Configs") // checks that the input has 4+ bytes per element
-	if n > cap(m.Configs) || m.Configs == nil {
-		m.Configs = slabs.createTopicsRequestCreatableTopicConfigList.Make(n, remaining, (len(b)-i)/4)
-	}
-	m.Configs = m.Configs[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 4, &m.Configs, &slabs.CreatableTopicConfig, remaining, "Configs")
 	for j, list := 0, m.Configs; j < len(list); j++ {
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.Name, "Name")
 		i = d.ClassicNullString(b, i, &elem.Value, "Value")
-		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Configs", j)
 		}
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -447,9 +432,9 @@ func (m *CreateTopicsRequestCreatableTopic) encodeFlexible(e *codec.Encoder, b [
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.NumPartitions))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ReplicationFactor))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.NumPartitions)
+	p.PutInt16(4, m.ReplicationFactor)
 
 	b = codec.AppendCompactLen(b, len(m.Assignments))
 	if e.Failed() {
@@ -457,7 +442,7 @@ func (m *CreateTopicsRequestCreatableTopic) encodeFlexible(e *codec.Encoder, b [
 	}
 	for j, list := 0, m.Assignments; j < len(list); j++ {
 		elem := &list[j]
-		b = binary.BigEndian.AppendUint32(b, uint32(elem.PartitionIndex))
+		b = codec.AppendInt32(b, elem.PartitionIndex)
 		b = codec.AppendCompactInt32s(b, elem.BrokerIds)
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -487,45 +472,35 @@ func (m *CreateTopicsRequestCreatableTopic) decodeFlexible(d *codec.Decoder, b [
 	if i < 0 || len(b)-i < 6 {
 		return d.ShortRun(b, i, "NumPartitions:4 ReplicationFactor:2")
 	}
-	p := b[i : i+6]
-	m.NumPartitions = int32(binary.BigEndian.Uint32(p))
-	m.ReplicationFactor = int16(binary.BigEndian.Uint16(p[4:]))
+	p := codec.RunAt(b, i, 6)
+	m.NumPartitions = p.Int32(0)
+	m.ReplicationFactor = p.Int16(4)
 	i += 6
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Assignments") // checks that the input has 6+ bytes per element
-	if n > cap(m.Assignments) || m.Assignments == nil {
-		m.Assignments = slabs.createTopicsRequestCreatableReplicaAssignmentList.Make(n, remaining, (len(b)-i)/6)
-	} else if n > len(m.Assignments) {
-		clear(m.Assignments[len(m.Assignments):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Assignments = m.Assignments[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 6, &m.Assignments, &slabs.CreatableReplicaAssignment, remaining, "Assignments")
 	assignmentsLeft := codec.Groups(remaining, len(m.Assignments))
 	for j, list := 0, m.Assignments; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4"), "Assignments", j)
 		}
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(b[i:]))
+		elem.PartitionIndex = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 
 		i = d.CompactInt32s(b, i, &elem.BrokerIds, &slabs.int32s, assignmentsLeft-j, "BrokerIds")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Assignments", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "Configs") // checks that the input has 3+ bytes per element
-	if n > cap(m.Configs) || m.Configs == nil {
-		m.Configs = slabs.createTopicsRequestCreatableTopicConfigList.Make(n, remaining, (len(b)-i)/3)
-	}
-	m.Configs = m.Configs[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.Configs, &slabs.CreatableTopicConfig, remaining, "Configs")
 	for j, list := 0, m.Configs; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		i = d.CompactNullString(b, i, &elem.Value, "Value")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Configs", j)

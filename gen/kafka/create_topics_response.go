@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -208,18 +206,24 @@ func (m *CreateTopicsResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *CreateTopicsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *CreateTopicsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *CreateTopicsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 2 || version > 7 {
 		return codec.Unsupported(&createTopicsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs createTopicsResponseSlabs
+	*m = CreateTopicsResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &createTopicsResponseInfo, version)
 }
@@ -265,13 +269,13 @@ func (m *CreateTopicsResponseCreatableTopicConfigs) SetDefaults() {
 // createTopicsResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type createTopicsResponseSlabs struct {
-	createTopicsResponseCreatableTopicConfigsList codec.Slab[CreateTopicsResponseCreatableTopicConfigs]
+	CreatableTopicConfigs codec.Slab[CreateTopicsResponseCreatableTopicConfigs]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *CreateTopicsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 4 { // not flexible
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
@@ -287,7 +291,7 @@ func (m *CreateTopicsResponse) encode(e *codec.Encoder, b []byte, version int16)
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -299,19 +303,13 @@ func (m *CreateTopicsResponse) encode(e *codec.Encoder, b []byte, version int16)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *CreateTopicsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsResponseSlabs) int {
 	form := codec.FormOf(version >= 5)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ArrayLen(b, i, form, 6, "Topics") // checks that the input has 6+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[CreateTopicsResponseCreatableTopicResult](n, &slabs.createTopicsResponseCreatableTopicConfigsList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, form, 6, &m.Topics, &slabs.CreatableTopicConfigs, "Topics")
 	if version <= 4 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
@@ -332,7 +330,7 @@ func (m *CreateTopicsResponse) decode(d *codec.Decoder, b []byte, i int, version
 // encodeClassic is for versions before 5.
 func (m *CreateTopicsResponseCreatableTopicResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	if !m.UnknownTags.IsEmpty() {
 		return e.NotFlexible()
@@ -343,20 +341,17 @@ func (m *CreateTopicsResponseCreatableTopicResult) encodeClassic(e *codec.Encode
 // decodeClassic is for versions before 5.
 func (m *CreateTopicsResponseCreatableTopicResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
-	m.TopicId = kwire.UUID{}
 
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
 	i = d.ClassicNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-	m.TopicConfigErrorCode = 0
 	m.NumPartitions = -1
 	m.ReplicationFactor = -1
 	m.Configs = []CreateTopicsResponseCreatableTopicConfigs{}
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -364,15 +359,15 @@ func (m *CreateTopicsResponseCreatableTopicResult) decodeClassic(d *codec.Decode
 func (m *CreateTopicsResponseCreatableTopicResult) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	if version >= 7 {
-		b = append(b, m.TopicId[:]...)
+		b = codec.AppendUUID(b, m.TopicId)
 	}
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.NumPartitions))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ReplicationFactor))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.NumPartitions)
+	p.PutInt16(4, m.ReplicationFactor)
 
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.Configs))
 	if e.Failed() {
@@ -384,10 +379,10 @@ func (m *CreateTopicsResponseCreatableTopicResult) encodeFlexible(e *codec.Encod
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value)
 
 		b = codec.Extend(b, 3)
-		p := b[len(b)-3:]
-		p[0] = codec.BoolByte(elem.ReadOnly)
-		p[1] = byte(elem.ConfigSource)
-		p[2] = codec.BoolByte(elem.IsSensitive)
+		p := codec.LastRun(b, 3)
+		p.PutBool(0, elem.ReadOnly)
+		p.PutInt8(1, elem.ConfigSource)
+		p.PutBool(2, elem.IsSensitive)
 
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -412,7 +407,7 @@ func (m *CreateTopicsResponseCreatableTopicResult) encodeTags(e *codec.Encoder, 
 	var start int
 	if m.TopicConfigErrorCode != 0 {
 		b, start = e.BeginTag(b, 0)
-		b = binary.BigEndian.AppendUint16(b, uint16(m.TopicConfigErrorCode))
+		b = codec.AppendErrorCode(b, m.TopicConfigErrorCode)
 		b = e.EndTag(b, start)
 	}
 	// Unknown tags come last, and must be 1 or higher.
@@ -427,16 +422,14 @@ func (m *CreateTopicsResponseCreatableTopicResult) decodeFlexible(d *codec.Decod
 		if i < 0 || len(b)-i < 16 {
 			return d.ShortRun(b, i, "TopicId:16")
 		}
-		m.TopicId = kwire.UUID(b[i:])
+		m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 		i += 16
-	} else {
-		m.TopicId = kwire.UUID{}
 	}
 
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
@@ -444,20 +437,12 @@ func (m *CreateTopicsResponseCreatableTopicResult) decodeFlexible(d *codec.Decod
 	if i < 0 || len(b)-i < 6 {
 		return d.ShortRun(b, i, "NumPartitions:4 ReplicationFactor:2")
 	}
-	p := b[i : i+6]
-	m.NumPartitions = int32(binary.BigEndian.Uint32(p))
-	m.ReplicationFactor = int16(binary.BigEndian.Uint16(p[4:]))
+	p := codec.RunAt(b, i, 6)
+	m.NumPartitions = p.Int32(0)
+	m.ReplicationFactor = p.Int16(4)
 	i += 6
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 6, "Configs") // checks that the input has 6+ bytes per element
-	if n < 0 {
-		m.Configs = nil
-	} else {
-		if n > cap(m.Configs) || m.Configs == nil {
-			m.Configs = slabs.createTopicsResponseCreatableTopicConfigsList.Make(n, remaining, (len(b)-i)/6)
-		}
-		m.Configs = m.Configs[:n]
-	}
+	i = codec.InnerArray(d, b, i, codec.Compact|codec.Nullable, 6, &m.Configs, &slabs.CreatableTopicConfigs, remaining, "Configs")
 	for j, list := 0, m.Configs; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
@@ -466,46 +451,38 @@ func (m *CreateTopicsResponseCreatableTopicResult) decodeFlexible(d *codec.Decod
 		if i < 0 || len(b)-i < 3 {
 			return d.InElement(d.ShortRun(b, i, "ReadOnly:1 ConfigSource:1 IsSensitive:1"), "Configs", j)
 		}
-		p := b[i : i+3]
-		elem.ReadOnly = p[0] != 0
-		elem.ConfigSource = int8(p[1])
-		elem.IsSensitive = p[2] != 0
+		p := codec.RunAt(b, i, 3)
+		elem.ReadOnly = p.Bool(0)
+		elem.ConfigSource = p.Int8(1)
+		elem.IsSensitive = p.Bool(2)
 		i += 3
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Configs", j)
 		}
 	}
 
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.TopicConfigErrorCode = 0
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs, remaining)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *CreateTopicsResponseCreatableTopicResult) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *createTopicsResponseSlabs, remaining int) int {
-	var found [1]bool
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
-			found[0], i = true, t.Start
+			i = t.Start
 			m.TopicConfigErrorCode, i = d.ErrorCode(t.Bytes, i, "TopicConfigErrorCode")
 			t.Done(i, "TopicConfigErrorCode")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
-	}
-
-	if !found[0] {
-		m.TopicConfigErrorCode = 0
 	}
 	return t.End(d)
 }

@@ -70,17 +70,23 @@ func (m *DefaultPrincipalData) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DefaultPrincipalData) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DefaultPrincipalData) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DefaultPrincipalData) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&defaultPrincipalDataInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = DefaultPrincipalData{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &defaultPrincipalDataInfo, version)
 }
@@ -89,11 +95,11 @@ func (m *DefaultPrincipalData) DecodeWith(src []byte, version int16, flags kwire
 func (m *DefaultPrincipalData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Type), "Type"), m.Type...)
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
-	b = append(b, codec.BoolByte(m.TokenAuthenticated))
+	b = codec.AppendBool(b, m.TokenAuthenticated)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DefaultPrincipalData) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactString(b, i, &m.Type, "Type")

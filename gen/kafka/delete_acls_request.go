@@ -154,17 +154,23 @@ func (m *DeleteAclsRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DeleteAclsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DeleteAclsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DeleteAclsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&deleteAclsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = DeleteAclsRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &deleteAclsRequestInfo, version)
 }
@@ -200,16 +206,16 @@ func (m *DeleteAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []
 		b = codec.AppendClassicLen(b, len(m.Filters))
 		for j, list := 0, m.Filters; j < len(list); j++ {
 			elem := &list[j]
-			b = append(b, byte(elem.ResourceTypeFilter))
+			b = codec.AppendInt8(b, elem.ResourceTypeFilter)
 			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.ResourceNameFilter), "ResourceNameFilter"), elem.ResourceNameFilter)
-			b = append(b, byte(elem.PatternTypeFilter))
+			b = codec.AppendInt8(b, elem.PatternTypeFilter)
 			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.PrincipalFilter), "PrincipalFilter"), elem.PrincipalFilter)
 			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.HostFilter), "HostFilter"), elem.HostFilter)
 
 			b = codec.Extend(b, 2)
-			p := b[len(b)-2:]
-			p[0] = byte(elem.Operation)
-			p[1] = byte(elem.PermissionType)
+			p := codec.LastRun(b, 2)
+			p.PutInt8(0, elem.Operation)
+			p.PutInt8(1, elem.PermissionType)
 
 			if !elem.UnknownTags.IsEmpty() {
 				return e.InElement(e.NotFlexible(), "Filters", j)
@@ -229,16 +235,16 @@ func (m *DeleteAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []
 	b = codec.AppendCompactLen(b, len(m.Filters))
 	for j, list := 0, m.Filters; j < len(list); j++ {
 		elem := &list[j]
-		b = append(b, byte(elem.ResourceTypeFilter))
+		b = codec.AppendInt8(b, elem.ResourceTypeFilter)
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ResourceNameFilter), "ResourceNameFilter"), elem.ResourceNameFilter)
-		b = append(b, byte(elem.PatternTypeFilter))
+		b = codec.AppendInt8(b, elem.PatternTypeFilter)
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.PrincipalFilter), "PrincipalFilter"), elem.PrincipalFilter)
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.HostFilter), "HostFilter"), elem.HostFilter)
 
 		b = codec.Extend(b, 2)
-		p := b[len(b)-2:]
-		p[0] = byte(elem.Operation)
-		p[1] = byte(elem.PermissionType)
+		p := codec.LastRun(b, 2)
+		p.PutInt8(0, elem.Operation)
+		p.PutInt8(1, elem.PermissionType)
 
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -249,22 +255,18 @@ func (m *DeleteAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DeleteAclsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form, 8, "Filters") // checks that the input has 8+ bytes per element
-	if n > cap(m.Filters) || m.Filters == nil {
-		m.Filters = make([]DeleteAclsRequestFilter, n)
-	}
-	m.Filters = m.Filters[:n]
+	i = codec.Array(d, b, i, form, 8, &m.Filters, "Filters")
 	if version <= 1 { // not flexible
 		for j, list := 0, m.Filters; j < len(list); j++ {
 			elem := &list[j]
 			if len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "ResourceTypeFilter:1"), "Filters", j)
 			}
-			elem.ResourceTypeFilter = int8(b[i])
+			elem.ResourceTypeFilter = codec.RunAt(b, i, 1).Int8(0)
 			i++
 
 			i = d.ClassicNullString(b, i, &elem.ResourceNameFilter, "ResourceNameFilter")
@@ -272,7 +274,7 @@ func (m *DeleteAclsRequest) decode(d *codec.Decoder, b []byte, i int, version in
 			if i < 0 || len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "PatternTypeFilter:1"), "Filters", j)
 			}
-			elem.PatternTypeFilter = int8(b[i])
+			elem.PatternTypeFilter = codec.RunAt(b, i, 1).Int8(0)
 			i++
 
 			i = d.ClassicNullString(b, i, &elem.PrincipalFilter, "PrincipalFilter")
@@ -281,12 +283,10 @@ func (m *DeleteAclsRequest) decode(d *codec.Decoder, b []byte, i int, version in
 			if i < 0 || len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "Operation:1 PermissionType:1"), "Filters", j)
 			}
-			p := b[i : i+2]
-			elem.Operation = int8(p[0])
-			elem.PermissionType = int8(p[1])
+			p := codec.RunAt(b, i, 2)
+			elem.Operation = p.Int8(0)
+			elem.PermissionType = p.Int8(1)
 			i += 2
-
-			codec.DropTags(&elem.UnknownTags)
 		}
 	} else {
 		for j, list := 0, m.Filters; j < len(list); j++ {
@@ -294,7 +294,7 @@ func (m *DeleteAclsRequest) decode(d *codec.Decoder, b []byte, i int, version in
 			if len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "ResourceTypeFilter:1"), "Filters", j)
 			}
-			elem.ResourceTypeFilter = int8(b[i])
+			elem.ResourceTypeFilter = codec.RunAt(b, i, 1).Int8(0)
 			i++
 
 			i = d.CompactNullString(b, i, &elem.ResourceNameFilter, "ResourceNameFilter")
@@ -302,7 +302,7 @@ func (m *DeleteAclsRequest) decode(d *codec.Decoder, b []byte, i int, version in
 			if i < 0 || len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "PatternTypeFilter:1"), "Filters", j)
 			}
-			elem.PatternTypeFilter = int8(b[i])
+			elem.PatternTypeFilter = codec.RunAt(b, i, 1).Int8(0)
 			i++
 
 			i = d.CompactNullString(b, i, &elem.PrincipalFilter, "PrincipalFilter")
@@ -311,12 +311,12 @@ func (m *DeleteAclsRequest) decode(d *codec.Decoder, b []byte, i int, version in
 			if i < 0 || len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "Operation:1 PermissionType:1"), "Filters", j)
 			}
-			p := b[i : i+2]
-			elem.Operation = int8(p[0])
-			elem.PermissionType = int8(p[1])
+			p := codec.RunAt(b, i, 2)
+			elem.Operation = p.Int8(0)
+			elem.PermissionType = p.Int8(1)
 			i += 2
 
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Filters", j)

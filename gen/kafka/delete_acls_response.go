@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -169,18 +167,24 @@ func (m *DeleteAclsResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DeleteAclsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DeleteAclsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DeleteAclsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&deleteAclsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs deleteAclsResponseSlabs
+	*m = DeleteAclsResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &deleteAclsResponseInfo, version)
 }
@@ -219,13 +223,13 @@ func (m *DeleteAclsResponseMatchingAcl) SetDefaults() {
 // deleteAclsResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type deleteAclsResponseSlabs struct {
-	deleteAclsResponseMatchingAclList codec.Slab[DeleteAclsResponseMatchingAcl]
+	MatchingAcl codec.Slab[DeleteAclsResponseMatchingAcl]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *DeleteAclsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 1 { // not flexible
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 		b = codec.AppendClassicLen(b, len(m.FilterResults))
 		for j := range m.FilterResults {
@@ -241,7 +245,7 @@ func (m *DeleteAclsResponse) encode(e *codec.Encoder, b []byte, version int16) [
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	b = codec.AppendCompactLen(b, len(m.FilterResults))
 	for j := range m.FilterResults {
@@ -253,19 +257,13 @@ func (m *DeleteAclsResponse) encode(e *codec.Encoder, b []byte, version int16) [
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DeleteAclsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteAclsResponseSlabs) int {
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ArrayLen(b, i, form, 5, "FilterResults") // checks that the input has 5+ bytes per element
-	if n > cap(m.FilterResults) || m.FilterResults == nil {
-		m.FilterResults = codec.MakeOuter[DeleteAclsResponseFilterResult](n, &slabs.deleteAclsResponseMatchingAclList)
-	} else if n > len(m.FilterResults) {
-		clear(m.FilterResults[len(m.FilterResults):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.FilterResults = m.FilterResults[:n]
+	i = codec.OuterArray(d, b, i, form, 5, &m.FilterResults, &slabs.MatchingAcl, "FilterResults")
 	if version <= 1 { // not flexible
 		for j := range m.FilterResults {
 			if i = m.FilterResults[j].decodeClassic(d, b, i, version, slabs, len(m.FilterResults)-j); i < 0 {
@@ -285,7 +283,7 @@ func (m *DeleteAclsResponse) decode(d *codec.Decoder, b []byte, i int, version i
 
 // encodeClassic is for versions before 2.
 func (m *DeleteAclsResponseFilterResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 
 	b = codec.AppendClassicLen(b, len(m.MatchingAcls))
@@ -294,18 +292,18 @@ func (m *DeleteAclsResponseFilterResult) encodeClassic(e *codec.Encoder, b []byt
 	}
 	for j, list := 0, m.MatchingAcls; j < len(list); j++ {
 		elem := &list[j]
-		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+		b = codec.AppendErrorCode(b, elem.ErrorCode)
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
-		b = append(b, byte(elem.ResourceType))
+		b = codec.AppendInt8(b, elem.ResourceType)
 		b = append(e.ClassicStringLen(b, len(elem.ResourceName), "ResourceName"), elem.ResourceName...)
-		b = append(b, byte(elem.PatternType))
+		b = codec.AppendInt8(b, elem.PatternType)
 		b = append(e.ClassicStringLen(b, len(elem.Principal), "Principal"), elem.Principal...)
 		b = append(e.ClassicStringLen(b, len(elem.Host), "Host"), elem.Host...)
 
 		b = codec.Extend(b, 2)
-		p := b[len(b)-2:]
-		p[0] = byte(elem.Operation)
-		p[1] = byte(elem.PermissionType)
+		p := codec.LastRun(b, 2)
+		p.PutInt8(0, elem.Operation)
+		p.PutInt8(1, elem.PermissionType)
 
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "MatchingAcls", j)
@@ -326,22 +324,18 @@ func (m *DeleteAclsResponseFilterResult) decodeClassic(d *codec.Decoder, b []byt
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
 	i = d.ClassicNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "MatchingAcls") // checks that the input has 14+ bytes per element
-	if n > cap(m.MatchingAcls) || m.MatchingAcls == nil {
-		m.MatchingAcls = slabs.deleteAclsResponseMatchingAclList.Make(n, remaining, (len(b)-i)/14)
-	}
-	m.MatchingAcls = m.MatchingAcls[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 14, &m.MatchingAcls, &slabs.MatchingAcl, remaining, "MatchingAcls")
 	for j, list := 0, m.MatchingAcls; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "MatchingAcls", j)
 		}
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+		elem.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 		i += 2
 
 		i = d.ClassicNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
@@ -349,7 +343,7 @@ func (m *DeleteAclsResponseFilterResult) decodeClassic(d *codec.Decoder, b []byt
 		if i < 0 || len(b)-i < 1 {
 			return d.InElement(d.ShortRun(b, i, "ResourceType:1"), "MatchingAcls", j)
 		}
-		elem.ResourceType = int8(b[i])
+		elem.ResourceType = codec.RunAt(b, i, 1).Int8(0)
 		i++
 
 		i = d.ClassicString(b, i, &elem.ResourceName, "ResourceName")
@@ -357,7 +351,7 @@ func (m *DeleteAclsResponseFilterResult) decodeClassic(d *codec.Decoder, b []byt
 		if i < 0 || len(b)-i < 1 {
 			return d.InElement(d.ShortRun(b, i, "PatternType:1"), "MatchingAcls", j)
 		}
-		elem.PatternType = int8(b[i])
+		elem.PatternType = codec.RunAt(b, i, 1).Int8(0)
 		i++
 
 		i = d.ClassicString(b, i, &elem.Principal, "Principal")
@@ -366,21 +360,18 @@ func (m *DeleteAclsResponseFilterResult) decodeClassic(d *codec.Decoder, b []byt
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "Operation:1 PermissionType:1"), "MatchingAcls", j)
 		}
-		p := b[i : i+2]
-		elem.Operation = int8(p[0])
-		elem.PermissionType = int8(p[1])
+		p := codec.RunAt(b, i, 2)
+		elem.Operation = p.Int8(0)
+		elem.PermissionType = p.Int8(1)
 		i += 2
-
-		codec.DropTags(&elem.UnknownTags)
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
 // encodeFlexible is for version 2 and later.
 func (m *DeleteAclsResponseFilterResult) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 
 	b = codec.AppendCompactLen(b, len(m.MatchingAcls))
@@ -389,18 +380,18 @@ func (m *DeleteAclsResponseFilterResult) encodeFlexible(e *codec.Encoder, b []by
 	}
 	for j, list := 0, m.MatchingAcls; j < len(list); j++ {
 		elem := &list[j]
-		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+		b = codec.AppendErrorCode(b, elem.ErrorCode)
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
-		b = append(b, byte(elem.ResourceType))
+		b = codec.AppendInt8(b, elem.ResourceType)
 		b = append(e.CompactStringLen(b, len(elem.ResourceName), "ResourceName"), elem.ResourceName...)
-		b = append(b, byte(elem.PatternType))
+		b = codec.AppendInt8(b, elem.PatternType)
 		b = append(e.CompactStringLen(b, len(elem.Principal), "Principal"), elem.Principal...)
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
 
 		b = codec.Extend(b, 2)
-		p := b[len(b)-2:]
-		p[0] = byte(elem.Operation)
-		p[1] = byte(elem.PermissionType)
+		p := codec.LastRun(b, 2)
+		p.PutInt8(0, elem.Operation)
+		p.PutInt8(1, elem.PermissionType)
 
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -416,22 +407,18 @@ func (m *DeleteAclsResponseFilterResult) decodeFlexible(d *codec.Decoder, b []by
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 11, "MatchingAcls") // checks that the input has 11+ bytes per element
-	if n > cap(m.MatchingAcls) || m.MatchingAcls == nil {
-		m.MatchingAcls = slabs.deleteAclsResponseMatchingAclList.Make(n, remaining, (len(b)-i)/11)
-	}
-	m.MatchingAcls = m.MatchingAcls[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 11, &m.MatchingAcls, &slabs.MatchingAcl, remaining, "MatchingAcls")
 	for j, list := 0, m.MatchingAcls; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "MatchingAcls", j)
 		}
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+		elem.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 		i += 2
 
 		i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
@@ -439,7 +426,7 @@ func (m *DeleteAclsResponseFilterResult) decodeFlexible(d *codec.Decoder, b []by
 		if i < 0 || len(b)-i < 1 {
 			return d.InElement(d.ShortRun(b, i, "ResourceType:1"), "MatchingAcls", j)
 		}
-		elem.ResourceType = int8(b[i])
+		elem.ResourceType = codec.RunAt(b, i, 1).Int8(0)
 		i++
 
 		i = d.CompactString(b, i, &elem.ResourceName, "ResourceName")
@@ -447,7 +434,7 @@ func (m *DeleteAclsResponseFilterResult) decodeFlexible(d *codec.Decoder, b []by
 		if i < 0 || len(b)-i < 1 {
 			return d.InElement(d.ShortRun(b, i, "PatternType:1"), "MatchingAcls", j)
 		}
-		elem.PatternType = int8(b[i])
+		elem.PatternType = codec.RunAt(b, i, 1).Int8(0)
 		i++
 
 		i = d.CompactString(b, i, &elem.Principal, "Principal")
@@ -456,12 +443,12 @@ func (m *DeleteAclsResponseFilterResult) decodeFlexible(d *codec.Decoder, b []by
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "Operation:1 PermissionType:1"), "MatchingAcls", j)
 		}
-		p := b[i : i+2]
-		elem.Operation = int8(p[0])
-		elem.PermissionType = int8(p[1])
+		p := codec.RunAt(b, i, 2)
+		elem.Operation = p.Int8(0)
+		elem.PermissionType = p.Int8(1)
 		i += 2
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "MatchingAcls", j)

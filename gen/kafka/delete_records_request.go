@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -117,18 +115,24 @@ func (m *DeleteRecordsRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DeleteRecordsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DeleteRecordsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DeleteRecordsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&deleteRecordsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs deleteRecordsRequestSlabs
+	*m = DeleteRecordsRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &deleteRecordsRequestInfo, version)
 }
@@ -152,7 +156,7 @@ func (m *DeleteRecordsRequestPartition) SetDefaults() { *m = DeleteRecordsReques
 // deleteRecordsRequestSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type deleteRecordsRequestSlabs struct {
-	deleteRecordsRequestPartitionList codec.Slab[DeleteRecordsRequestPartition]
+	Partition codec.Slab[DeleteRecordsRequestPartition]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -165,7 +169,7 @@ func (m *DeleteRecordsRequest) encode(e *codec.Encoder, b []byte, version int16)
 			}
 		}
 
-		b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
+		b = codec.AppendInt32(b, m.TimeoutMs)
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
@@ -180,22 +184,16 @@ func (m *DeleteRecordsRequest) encode(e *codec.Encoder, b []byte, version int16)
 		}
 	}
 
-	b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
+	b = codec.AppendInt32(b, m.TimeoutMs)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DeleteRecordsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteRecordsRequestSlabs) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form, 3, "Topics") // checks that the input has 3+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[DeleteRecordsRequestTopic](n, &slabs.deleteRecordsRequestPartitionList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, form, 3, &m.Topics, &slabs.Partition, "Topics")
+	d.ExpectTopics(len(m.Topics))
 	if version <= 1 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
@@ -225,9 +223,9 @@ func (m *DeleteRecordsRequestTopic) encodeClassic(e *codec.Encoder, b []byte, ve
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 12)
-		p := b[len(b)-12:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint64(p[4:], uint64(elem.Offset))
+		p := codec.LastRun(b, 12)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutInt64(4, elem.Offset)
 
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
@@ -244,25 +242,18 @@ func (m *DeleteRecordsRequestTopic) encodeClassic(e *codec.Encoder, b []byte, ve
 func (m *DeleteRecordsRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteRecordsRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 12, "Partitions") // checks that the input has 12+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.deleteRecordsRequestPartitionList.Make(n, remaining, (len(b)-i)/12)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 12, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 12 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 Offset:8"), "Partitions", j)
 		}
-		p := b[i : i+12]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.Offset = int64(binary.BigEndian.Uint64(p[4:]))
+		p := codec.RunAt(b, i, 12)
+		elem.PartitionIndex = p.Int32(0)
+		elem.Offset = p.Int64(4)
 		i += 12
-
-		codec.DropTags(&elem.UnknownTags)
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -277,9 +268,9 @@ func (m *DeleteRecordsRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, v
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 12)
-		p := b[len(b)-12:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint64(p[4:], uint64(elem.Offset))
+		p := codec.LastRun(b, 12)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutInt64(4, elem.Offset)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -295,22 +286,18 @@ func (m *DeleteRecordsRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, v
 func (m *DeleteRecordsRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteRecordsRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "Partitions") // checks that the input has 13+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.deleteRecordsRequestPartitionList.Make(n, remaining, (len(b)-i)/13)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 13, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 12 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 Offset:8"), "Partitions", j)
 		}
-		p := b[i : i+12]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.Offset = int64(binary.BigEndian.Uint64(p[4:]))
+		p := codec.RunAt(b, i, 12)
+		elem.PartitionIndex = p.Int32(0)
+		elem.Offset = p.Int64(4)
 		i += 12
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -124,18 +122,24 @@ func (m *DeleteRecordsResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DeleteRecordsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DeleteRecordsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DeleteRecordsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&deleteRecordsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs deleteRecordsResponseSlabs
+	*m = DeleteRecordsResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &deleteRecordsResponseInfo, version)
 }
@@ -174,13 +178,13 @@ func (m *DeleteRecordsResponsePartitionResult) SetDefaults() {
 // deleteRecordsResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type deleteRecordsResponseSlabs struct {
-	deleteRecordsResponsePartitionResultList codec.Slab[DeleteRecordsResponsePartitionResult]
+	PartitionResult codec.Slab[DeleteRecordsResponsePartitionResult]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *DeleteRecordsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 1 { // not flexible
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
@@ -196,7 +200,7 @@ func (m *DeleteRecordsResponse) encode(e *codec.Encoder, b []byte, version int16
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -208,20 +212,14 @@ func (m *DeleteRecordsResponse) encode(e *codec.Encoder, b []byte, version int16
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DeleteRecordsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteRecordsResponseSlabs) int {
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ArrayLen(b, i, form, 3, "Topics") // checks that the input has 3+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[DeleteRecordsResponseTopicResult](n, &slabs.deleteRecordsResponsePartitionResultList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, form, 3, &m.Topics, &slabs.PartitionResult, "Topics")
+	d.ExpectTopics(len(m.Topics))
 	if version <= 1 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
@@ -250,10 +248,10 @@ func (m *DeleteRecordsResponseTopicResult) encodeClassic(e *codec.Encoder, b []b
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 14)
-		p := b[len(b)-14:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint64(p[4:], uint64(elem.LowWatermark))
-		binary.BigEndian.PutUint16(p[12:], uint16(elem.ErrorCode))
+		p := codec.LastRun(b, 14)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutInt64(4, elem.LowWatermark)
+		p.PutErrorCode(12, elem.ErrorCode)
 
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
@@ -270,26 +268,19 @@ func (m *DeleteRecordsResponseTopicResult) encodeClassic(e *codec.Encoder, b []b
 func (m *DeleteRecordsResponseTopicResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteRecordsResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Partitions") // checks that the input has 14+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.deleteRecordsResponsePartitionResultList.Make(n, remaining, (len(b)-i)/14)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 14, &m.Partitions, &slabs.PartitionResult, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 14 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 LowWatermark:8 ErrorCode:2"), "Partitions", j)
 		}
-		p := b[i : i+14]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.LowWatermark = int64(binary.BigEndian.Uint64(p[4:]))
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[12:]))
+		p := codec.RunAt(b, i, 14)
+		elem.PartitionIndex = p.Int32(0)
+		elem.LowWatermark = p.Int64(4)
+		elem.ErrorCode = p.ErrorCode(12)
 		i += 14
-
-		codec.DropTags(&elem.UnknownTags)
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -304,10 +295,10 @@ func (m *DeleteRecordsResponseTopicResult) encodeFlexible(e *codec.Encoder, b []
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 14)
-		p := b[len(b)-14:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint64(p[4:], uint64(elem.LowWatermark))
-		binary.BigEndian.PutUint16(p[12:], uint16(elem.ErrorCode))
+		p := codec.LastRun(b, 14)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutInt64(4, elem.LowWatermark)
+		p.PutErrorCode(12, elem.ErrorCode)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -323,23 +314,19 @@ func (m *DeleteRecordsResponseTopicResult) encodeFlexible(e *codec.Encoder, b []
 func (m *DeleteRecordsResponseTopicResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteRecordsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 15, "Partitions") // checks that the input has 15+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.deleteRecordsResponsePartitionResultList.Make(n, remaining, (len(b)-i)/15)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 15, &m.Partitions, &slabs.PartitionResult, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 14 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 LowWatermark:8 ErrorCode:2"), "Partitions", j)
 		}
-		p := b[i : i+14]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.LowWatermark = int64(binary.BigEndian.Uint64(p[4:]))
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[12:]))
+		p := codec.RunAt(b, i, 14)
+		elem.PartitionIndex = p.Int32(0)
+		elem.LowWatermark = p.Int64(4)
+		elem.ErrorCode = p.ErrorCode(12)
 		i += 14
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

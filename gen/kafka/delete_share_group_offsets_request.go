@@ -84,17 +84,23 @@ func (m *DeleteShareGroupOffsetsRequest) EncodedSize(version int16) (int, error)
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DeleteShareGroupOffsetsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DeleteShareGroupOffsetsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DeleteShareGroupOffsetsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&deleteShareGroupOffsetsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = DeleteShareGroupOffsetsRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &deleteShareGroupOffsetsRequestInfo, version)
 }
@@ -130,21 +136,17 @@ func (m *DeleteShareGroupOffsetsRequest) encode(e *codec.Encoder, b []byte, vers
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DeleteShareGroupOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 2, "Topics") // checks that the input has 2+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]DeleteShareGroupOffsetsRequestTopic, n)
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.Array(d, b, i, codec.Compact, 2, &m.Topics, "Topics")
+	d.ExpectTopics(len(m.Topics))
 	for j, list := 0, m.Topics; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.TopicName, "TopicName")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Topics", j)

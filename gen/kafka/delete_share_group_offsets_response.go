@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -114,17 +112,23 @@ func (m *DeleteShareGroupOffsetsResponse) EncodedSize(version int16) (int, error
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DeleteShareGroupOffsetsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DeleteShareGroupOffsetsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DeleteShareGroupOffsetsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&deleteShareGroupOffsetsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = DeleteShareGroupOffsetsResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &deleteShareGroupOffsetsResponseInfo, version)
 }
@@ -143,9 +147,9 @@ func (m *DeleteShareGroupOffsetsResponseTopic) SetDefaults() {
 // encode appends m to b, and records the first error in e.
 func (m *DeleteShareGroupOffsetsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 
@@ -158,9 +162,9 @@ func (m *DeleteShareGroupOffsetsResponse) encode(e *codec.Encoder, b []byte, ver
 		b = append(e.CompactStringLen(b, len(elem.TopicName), "TopicName"), elem.TopicName...)
 
 		b = codec.Extend(b, 18)
-		p := b[len(b)-18:]
-		copy(p, elem.TopicId[:])
-		binary.BigEndian.PutUint16(p[16:], uint16(elem.ErrorCode))
+		p := codec.LastRun(b, 18)
+		p.PutUUID(0, elem.TopicId)
+		p.PutErrorCode(16, elem.ErrorCode)
 
 		b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
 		b = e.UnknownTags(b, elem.UnknownTags)
@@ -172,18 +176,14 @@ func (m *DeleteShareGroupOffsetsResponse) encode(e *codec.Encoder, b []byte, ver
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DeleteShareGroupOffsetsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "Responses") // checks that the input has 21+ bytes per element
-	if n > cap(m.Responses) || m.Responses == nil {
-		m.Responses = make([]DeleteShareGroupOffsetsResponseTopic, n)
-	}
-	m.Responses = m.Responses[:n]
+	i = codec.Array(d, b, i, codec.Compact, 21, &m.Responses, "Responses")
 	for j, list := 0, m.Responses; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.TopicName, "TopicName")
@@ -191,13 +191,13 @@ func (m *DeleteShareGroupOffsetsResponse) decode(d *codec.Decoder, b []byte, i i
 		if i < 0 || len(b)-i < 18 {
 			return d.InElement(d.ShortRun(b, i, "TopicId:16 ErrorCode:2"), "Responses", j)
 		}
-		p := b[i : i+18]
-		elem.TopicId = kwire.UUID(p)
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[16:]))
+		p := codec.RunAt(b, i, 18)
+		elem.TopicId = p.UUID(0)
+		elem.ErrorCode = p.ErrorCode(16)
 		i += 18
 
 		i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Responses", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -102,18 +100,24 @@ func (m *DeleteShareGroupStateRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DeleteShareGroupStateRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DeleteShareGroupStateRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DeleteShareGroupStateRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&deleteShareGroupStateRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
 	var slabs deleteShareGroupStateRequestSlabs
+	*m = DeleteShareGroupStateRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &deleteShareGroupStateRequestInfo, version)
 }
@@ -145,7 +149,7 @@ func (m *DeleteShareGroupStateRequestPartitionData) SetDefaults() {
 // deleteShareGroupStateRequestSlabs batches the allocations of nested slices.
 // See [codec.Slab].
 type deleteShareGroupStateRequestSlabs struct {
-	deleteShareGroupStateRequestPartitionDataList codec.Slab[DeleteShareGroupStateRequestPartitionData]
+	PartitionData codec.Slab[DeleteShareGroupStateRequestPartitionData]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -165,18 +169,12 @@ func (m *DeleteShareGroupStateRequest) encode(e *codec.Encoder, b []byte, versio
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DeleteShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteShareGroupStateRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[DeleteShareGroupStateRequestDeleteStateData](n, &slabs.deleteShareGroupStateRequestPartitionDataList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 18, &m.Topics, &slabs.PartitionData, "Topics")
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 			return d.InElement(i, "Topics", j)
@@ -187,12 +185,12 @@ func (m *DeleteShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int,
 }
 
 func (m *DeleteShareGroupStateRequestDeleteStateData) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
-		b = binary.BigEndian.AppendUint32(b, uint32(elem.Partition))
+		b = codec.AppendInt32(b, elem.Partition)
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
 		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
@@ -207,23 +205,19 @@ func (m *DeleteShareGroupStateRequestDeleteStateData) decode(d *codec.Decoder, b
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
-	m.TopicId = kwire.UUID(b[i:])
+	m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Partitions") // checks that the input has 5+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.deleteShareGroupStateRequestPartitionDataList.Make(n, remaining, (len(b)-i)/5)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 5, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "Partition:4"), "Partitions", j)
 		}
-		elem.Partition = int32(binary.BigEndian.Uint32(b[i:]))
+		elem.Partition = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

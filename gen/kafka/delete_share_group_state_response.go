@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -107,18 +105,24 @@ func (m *DeleteShareGroupStateResponse) EncodedSize(version int16) (int, error) 
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DeleteShareGroupStateResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DeleteShareGroupStateResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DeleteShareGroupStateResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&deleteShareGroupStateResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs deleteShareGroupStateResponseSlabs
+	*m = DeleteShareGroupStateResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &deleteShareGroupStateResponseInfo, version)
 }
@@ -150,7 +154,7 @@ func (m *DeleteShareGroupStateResponsePartitionResult) SetDefaults() {
 // deleteShareGroupStateResponseSlabs batches the allocations of nested slices.
 // See [codec.Slab].
 type deleteShareGroupStateResponseSlabs struct {
-	deleteShareGroupStateResponsePartitionResultList codec.Slab[DeleteShareGroupStateResponsePartitionResult]
+	PartitionResult codec.Slab[DeleteShareGroupStateResponsePartitionResult]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -165,16 +169,10 @@ func (m *DeleteShareGroupStateResponse) encode(e *codec.Encoder, b []byte, versi
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DeleteShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *deleteShareGroupStateResponseSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results") // checks that the input has 18+ bytes per element
-	if n > cap(m.Results) || m.Results == nil {
-		m.Results = codec.MakeOuter[DeleteShareGroupStateResponseDeleteStateResult](n, &slabs.deleteShareGroupStateResponsePartitionResultList)
-	} else if n > len(m.Results) {
-		clear(m.Results[len(m.Results):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Results = m.Results[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 18, &m.Results, &slabs.PartitionResult, "Results")
 	for j := range m.Results {
 		if i = m.Results[j].decode(d, b, i, version, slabs, len(m.Results)-j); i < 0 {
 			return d.InElement(i, "Results", j)
@@ -185,15 +183,15 @@ func (m *DeleteShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int
 }
 
 func (m *DeleteShareGroupStateResponseDeleteStateResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 6)
-		p := b[len(b)-6:]
-		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
-		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+		p := codec.LastRun(b, 6)
+		p.PutInt32(0, elem.Partition)
+		p.PutErrorCode(4, elem.ErrorCode)
 
 		b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
 		b = e.UnknownTags(b, elem.UnknownTags)
@@ -209,26 +207,22 @@ func (m *DeleteShareGroupStateResponseDeleteStateResult) decode(d *codec.Decoder
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
-	m.TopicId = kwire.UUID(b[i:])
+	m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions") // checks that the input has 8+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.deleteShareGroupStateResponsePartitionResultList.Make(n, remaining, (len(b)-i)/8)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 8, &m.Partitions, &slabs.PartitionResult, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 6 {
 			return d.InElement(d.ShortRun(b, i, "Partition:4 ErrorCode:2"), "Partitions", j)
 		}
-		p := b[i : i+6]
-		elem.Partition = int32(binary.BigEndian.Uint32(p))
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+		p := codec.RunAt(b, i, 6)
+		elem.Partition = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
 		i += 6
 
 		i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -116,17 +114,23 @@ func (m *DeleteTopicsRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DeleteTopicsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DeleteTopicsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DeleteTopicsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 6 {
 		return codec.Unsupported(&deleteTopicsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = DeleteTopicsRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &deleteTopicsRequestInfo, version)
 }
@@ -149,7 +153,7 @@ func (m *DeleteTopicsRequest) encode(e *codec.Encoder, b []byte, version int16) 
 			return e.NotInVersion("Topics")
 		}
 		b = e.Strings(b, codec.Classic, m.TopicNames, "TopicNames")
-		b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
+		b = codec.AppendInt32(b, m.TimeoutMs)
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
@@ -162,7 +166,7 @@ func (m *DeleteTopicsRequest) encode(e *codec.Encoder, b []byte, version int16) 
 		for j, list := 0, m.Topics; j < len(list); j++ {
 			elem := &list[j]
 			b = e.CompactNullString(b, elem.Name, "Name")
-			b = append(b, elem.TopicId[:]...)
+			b = codec.AppendUUID(b, elem.TopicId)
 			b = e.UnknownTags(b, elem.UnknownTags)
 			if e.Failed() {
 				return e.InElement(b, "Topics", j)
@@ -175,22 +179,17 @@ func (m *DeleteTopicsRequest) encode(e *codec.Encoder, b []byte, version int16) 
 		b = e.Strings(b, codec.Compact, m.TopicNames, "TopicNames")
 	}
 
-	b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
+	b = codec.AppendInt32(b, m.TimeoutMs)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DeleteTopicsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 4)
-	var n int
 	if version >= 6 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
-		d.ExpectTopics(n)
-		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = make([]DeleteTopicsRequestDeleteTopicState, n)
-		}
-		m.Topics = m.Topics[:n]
+		i = codec.Array(d, b, i, codec.Compact, 18, &m.Topics, "Topics")
+		d.ExpectTopics(len(m.Topics))
 		for j, list := 0, m.Topics; j < len(list); j++ {
 			elem := &list[j]
 			i = d.CompactNullString(b, i, &elem.Name, "Name")
@@ -198,19 +197,16 @@ func (m *DeleteTopicsRequest) decode(d *codec.Decoder, b []byte, i int, version 
 			if i < 0 || len(b)-i < 16 {
 				return d.InElement(d.ShortRun(b, i, "TopicId:16"), "Topics", j)
 			}
-			elem.TopicId = kwire.UUID(b[i:])
+			elem.TopicId = codec.RunAt(b, i, 16).UUID(0)
 			i += 16
 
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Topics", j)
 			}
 		}
-
-		m.TopicNames = nil
 	} else {
-		m.Topics = nil
 		i = d.Strings(b, i, form, &m.TopicNames, nil, 1, "TopicNames")
 	}
 

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -132,17 +130,23 @@ func (m *DeleteTopicsResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DeleteTopicsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DeleteTopicsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DeleteTopicsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 6 {
 		return codec.Unsupported(&deleteTopicsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = DeleteTopicsResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &deleteTopicsResponseInfo, version)
 }
@@ -166,7 +170,7 @@ func (m *DeleteTopicsResponseDeletableTopicResult) SetDefaults() {
 // encode appends m to b, and records the first error in e.
 func (m *DeleteTopicsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 3 { // not flexible
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 		b = codec.AppendClassicLen(b, len(m.Responses))
 		for j, list := 0, m.Responses; j < len(list); j++ {
@@ -175,7 +179,7 @@ func (m *DeleteTopicsResponse) encode(e *codec.Encoder, b []byte, version int16)
 				return e.InElement(e.NotNullable("Name"), "Responses", j)
 			}
 			b = append(e.ClassicStringLen(b, len(elem.Name.Value), "Name"), elem.Name.Value...)
-			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+			b = codec.AppendErrorCode(b, elem.ErrorCode)
 			if !elem.UnknownTags.IsEmpty() {
 				return e.InElement(e.NotFlexible(), "Responses", j)
 			}
@@ -191,7 +195,7 @@ func (m *DeleteTopicsResponse) encode(e *codec.Encoder, b []byte, version int16)
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	b = codec.AppendCompactLen(b, len(m.Responses))
 	for j, list := 0, m.Responses; j < len(list); j++ {
@@ -203,9 +207,9 @@ func (m *DeleteTopicsResponse) encode(e *codec.Encoder, b []byte, version int16)
 			b = append(e.CompactStringLen(b, len(elem.Name.Value), "Name"), elem.Name.Value...)
 		} else {
 			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Name), "Name"), elem.Name)
-			b = append(b, elem.TopicId[:]...)
+			b = codec.AppendUUID(b, elem.TopicId)
 		}
-		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+		b = codec.AppendErrorCode(b, elem.ErrorCode)
 		if version >= 5 {
 			b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
 		}
@@ -218,32 +222,24 @@ func (m *DeleteTopicsResponse) encode(e *codec.Encoder, b []byte, version int16)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DeleteTopicsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 4)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ArrayLen(b, i, form, 4, "Responses") // checks that the input has 4+ bytes per element
-	if n > cap(m.Responses) || m.Responses == nil {
-		m.Responses = make([]DeleteTopicsResponseDeletableTopicResult, n)
-	}
-	m.Responses = m.Responses[:n]
+	i = codec.Array(d, b, i, form, 4, &m.Responses, "Responses")
 	if version <= 3 { // not flexible
 		for j, list := 0, m.Responses; j < len(list); j++ {
 			elem := &list[j]
 			elem.Name.Valid = true
 			i = d.ClassicString(b, i, &elem.Name.Value, "Name")
-			elem.TopicId = kwire.UUID{}
 
 			if i < 0 || len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Responses", j)
 			}
-			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+			elem.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 			i += 2
-
-			elem.ErrorMessage = kwire.NullString{}
-			codec.DropTags(&elem.UnknownTags)
 		}
 	} else {
 		for j, list := 0, m.Responses; j < len(list); j++ {
@@ -251,29 +247,26 @@ func (m *DeleteTopicsResponse) decode(d *codec.Decoder, b []byte, i int, version
 			if version <= 5 {
 				elem.Name.Valid = true
 				i = d.CompactString(b, i, &elem.Name.Value, "Name")
-				elem.TopicId = kwire.UUID{}
 			} else {
 				i = d.CompactNullString(b, i, &elem.Name, "Name")
 
 				if i < 0 || len(b)-i < 16 {
 					return d.InElement(d.ShortRun(b, i, "TopicId:16"), "Responses", j)
 				}
-				elem.TopicId = kwire.UUID(b[i:])
+				elem.TopicId = codec.RunAt(b, i, 16).UUID(0)
 				i += 16
 			}
 
 			if i < 0 || len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Responses", j)
 			}
-			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+			elem.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 			i += 2
 
 			if version >= 5 {
 				i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
-			} else {
-				elem.ErrorMessage = kwire.NullString{}
 			}
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Responses", j)

@@ -160,17 +160,23 @@ func (m *DescribeAclsRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DescribeAclsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeAclsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DescribeAclsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&describeAclsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = DescribeAclsRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &describeAclsRequestInfo, version)
 }
@@ -178,16 +184,16 @@ func (m *DescribeAclsRequest) DecodeWith(src []byte, version int16, flags kwire.
 // encode appends m to b, and records the first error in e.
 func (m *DescribeAclsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 1 { // not flexible
-		b = append(b, byte(m.ResourceTypeFilter))
+		b = codec.AppendInt8(b, m.ResourceTypeFilter)
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ResourceNameFilter), "ResourceNameFilter"), m.ResourceNameFilter)
-		b = append(b, byte(m.PatternTypeFilter))
+		b = codec.AppendInt8(b, m.PatternTypeFilter)
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.PrincipalFilter), "PrincipalFilter"), m.PrincipalFilter)
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.HostFilter), "HostFilter"), m.HostFilter)
 
 		b = codec.Extend(b, 2)
-		p := b[len(b)-2:]
-		p[0] = byte(m.Operation)
-		p[1] = byte(m.PermissionType)
+		p := codec.LastRun(b, 2)
+		p.PutInt8(0, m.Operation)
+		p.PutInt8(1, m.PermissionType)
 
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
@@ -196,21 +202,21 @@ func (m *DescribeAclsRequest) encode(e *codec.Encoder, b []byte, version int16) 
 	}
 
 	// From here on, the version is flexible.
-	b = append(b, byte(m.ResourceTypeFilter))
+	b = codec.AppendInt8(b, m.ResourceTypeFilter)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ResourceNameFilter), "ResourceNameFilter"), m.ResourceNameFilter)
-	b = append(b, byte(m.PatternTypeFilter))
+	b = codec.AppendInt8(b, m.PatternTypeFilter)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.PrincipalFilter), "PrincipalFilter"), m.PrincipalFilter)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.HostFilter), "HostFilter"), m.HostFilter)
 
 	b = codec.Extend(b, 2)
-	p := b[len(b)-2:]
-	p[0] = byte(m.Operation)
-	p[1] = byte(m.PermissionType)
+	p := codec.LastRun(b, 2)
+	p.PutInt8(0, m.Operation)
+	p.PutInt8(1, m.PermissionType)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeAclsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -167,18 +165,24 @@ func (m *DescribeAclsResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DescribeAclsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeAclsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DescribeAclsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&describeAclsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs describeAclsResponseSlabs
+	*m = DescribeAclsResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeAclsResponseInfo, version)
 }
@@ -210,16 +214,16 @@ func (m *DescribeAclsResponseAclDescription) SetDefaults() { *m = DescribeAclsRe
 // describeAclsResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type describeAclsResponseSlabs struct {
-	describeAclsResponseAclDescriptionList codec.Slab[DescribeAclsResponseAclDescription]
+	AclDescription codec.Slab[DescribeAclsResponseAclDescription]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *DescribeAclsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 1 { // not flexible
 		b = codec.Extend(b, 6)
-		p := b[len(b)-6:]
-		binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-		binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+		p := codec.LastRun(b, 6)
+		p.PutInt32(0, m.ThrottleTimeMs)
+		p.PutErrorCode(4, m.ErrorCode)
 
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 
@@ -241,9 +245,9 @@ func (m *DescribeAclsResponse) encode(e *codec.Encoder, b []byte, version int16)
 
 	// From here on, the version is flexible.
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 
@@ -260,7 +264,7 @@ func (m *DescribeAclsResponse) encode(e *codec.Encoder, b []byte, version int16)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeAclsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeAclsResponseSlabs) int {
 	form := codec.FormOf(version >= 2)
@@ -268,13 +272,7 @@ func (m *DescribeAclsResponse) decode(d *codec.Decoder, b []byte, i int, version
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.NullString(b, i, form, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.ArrayLen(b, i, form, 5, "Resources") // checks that the input has 5+ bytes per element
-	if n > cap(m.Resources) || m.Resources == nil {
-		m.Resources = codec.MakeOuter[DescribeAclsResponseResource](n, &slabs.describeAclsResponseAclDescriptionList)
-	} else if n > len(m.Resources) {
-		clear(m.Resources[len(m.Resources):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Resources = m.Resources[:n]
+	i = codec.OuterArray(d, b, i, form, 5, &m.Resources, &slabs.AclDescription, "Resources")
 	if version <= 1 { // not flexible
 		for j := range m.Resources {
 			if i = m.Resources[j].decodeClassic(d, b, i, version, slabs, len(m.Resources)-j); i < 0 {
@@ -294,9 +292,9 @@ func (m *DescribeAclsResponse) decode(d *codec.Decoder, b []byte, i int, version
 
 // encodeClassic is for versions before 2.
 func (m *DescribeAclsResponseResource) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, byte(m.ResourceType))
+	b = codec.AppendInt8(b, m.ResourceType)
 	b = append(e.ClassicStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
-	b = append(b, byte(m.PatternType))
+	b = codec.AppendInt8(b, m.PatternType)
 
 	b = codec.AppendClassicLen(b, len(m.Acls))
 	if e.Failed() {
@@ -308,9 +306,9 @@ func (m *DescribeAclsResponseResource) encodeClassic(e *codec.Encoder, b []byte,
 		b = append(e.ClassicStringLen(b, len(elem.Host), "Host"), elem.Host...)
 
 		b = codec.Extend(b, 2)
-		p := b[len(b)-2:]
-		p[0] = byte(elem.Operation)
-		p[1] = byte(elem.PermissionType)
+		p := codec.LastRun(b, 2)
+		p.PutInt8(0, elem.Operation)
+		p.PutInt8(1, elem.PermissionType)
 
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Acls", j)
@@ -331,7 +329,7 @@ func (m *DescribeAclsResponseResource) decodeClassic(d *codec.Decoder, b []byte,
 	if len(b)-i < 1 {
 		return d.ShortRun(b, i, "ResourceType:1")
 	}
-	m.ResourceType = int8(b[i])
+	m.ResourceType = codec.RunAt(b, i, 1).Int8(0)
 	i++
 
 	i = d.ClassicString(b, i, &m.ResourceName, "ResourceName")
@@ -339,14 +337,10 @@ func (m *DescribeAclsResponseResource) decodeClassic(d *codec.Decoder, b []byte,
 	if i < 0 || len(b)-i < 1 {
 		return d.ShortRun(b, i, "PatternType:1")
 	}
-	m.PatternType = int8(b[i])
+	m.PatternType = codec.RunAt(b, i, 1).Int8(0)
 	i++
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Acls") // checks that the input has 6+ bytes per element
-	if n > cap(m.Acls) || m.Acls == nil {
-		m.Acls = slabs.describeAclsResponseAclDescriptionList.Make(n, remaining, (len(b)-i)/6)
-	}
-	m.Acls = m.Acls[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 6, &m.Acls, &slabs.AclDescription, remaining, "Acls")
 	for j, list := 0, m.Acls; j < len(list); j++ {
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.Principal, "Principal")
@@ -355,23 +349,20 @@ func (m *DescribeAclsResponseResource) decodeClassic(d *codec.Decoder, b []byte,
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "Operation:1 PermissionType:1"), "Acls", j)
 		}
-		p := b[i : i+2]
-		elem.Operation = int8(p[0])
-		elem.PermissionType = int8(p[1])
+		p := codec.RunAt(b, i, 2)
+		elem.Operation = p.Int8(0)
+		elem.PermissionType = p.Int8(1)
 		i += 2
-
-		codec.DropTags(&elem.UnknownTags)
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
 // encodeFlexible is for version 2 and later.
 func (m *DescribeAclsResponseResource) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, byte(m.ResourceType))
+	b = codec.AppendInt8(b, m.ResourceType)
 	b = append(e.CompactStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
-	b = append(b, byte(m.PatternType))
+	b = codec.AppendInt8(b, m.PatternType)
 
 	b = codec.AppendCompactLen(b, len(m.Acls))
 	if e.Failed() {
@@ -383,9 +374,9 @@ func (m *DescribeAclsResponseResource) encodeFlexible(e *codec.Encoder, b []byte
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
 
 		b = codec.Extend(b, 2)
-		p := b[len(b)-2:]
-		p[0] = byte(elem.Operation)
-		p[1] = byte(elem.PermissionType)
+		p := codec.LastRun(b, 2)
+		p.PutInt8(0, elem.Operation)
+		p.PutInt8(1, elem.PermissionType)
 
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -401,7 +392,7 @@ func (m *DescribeAclsResponseResource) decodeFlexible(d *codec.Decoder, b []byte
 	if len(b)-i < 1 {
 		return d.ShortRun(b, i, "ResourceType:1")
 	}
-	m.ResourceType = int8(b[i])
+	m.ResourceType = codec.RunAt(b, i, 1).Int8(0)
 	i++
 
 	i = d.CompactString(b, i, &m.ResourceName, "ResourceName")
@@ -409,14 +400,10 @@ func (m *DescribeAclsResponseResource) decodeFlexible(d *codec.Decoder, b []byte
 	if i < 0 || len(b)-i < 1 {
 		return d.ShortRun(b, i, "PatternType:1")
 	}
-	m.PatternType = int8(b[i])
+	m.PatternType = codec.RunAt(b, i, 1).Int8(0)
 	i++
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Acls") // checks that the input has 5+ bytes per element
-	if n > cap(m.Acls) || m.Acls == nil {
-		m.Acls = slabs.describeAclsResponseAclDescriptionList.Make(n, remaining, (len(b)-i)/5)
-	}
-	m.Acls = m.Acls[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 5, &m.Acls, &slabs.AclDescription, remaining, "Acls")
 	for j, list := 0, m.Acls; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Principal, "Principal")
@@ -425,12 +412,12 @@ func (m *DescribeAclsResponseResource) decodeFlexible(d *codec.Decoder, b []byte
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "Operation:1 PermissionType:1"), "Acls", j)
 		}
-		p := b[i : i+2]
-		elem.Operation = int8(p[0])
-		elem.PermissionType = int8(p[1])
+		p := codec.RunAt(b, i, 2)
+		elem.Operation = p.Int8(0)
+		elem.PermissionType = p.Int8(1)
 		i += 2
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Acls", j)

@@ -111,17 +111,23 @@ func (m *DescribeClientQuotasRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DescribeClientQuotasRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeClientQuotasRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DescribeClientQuotasRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&describeClientQuotasRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = DescribeClientQuotasRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &describeClientQuotasRequestInfo, version)
 }
@@ -149,7 +155,7 @@ func (m *DescribeClientQuotasRequest) encode(e *codec.Encoder, b []byte, version
 		for j, list := 0, m.Components; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.ClassicStringLen(b, len(elem.EntityType), "EntityType"), elem.EntityType...)
-			b = append(b, byte(elem.MatchType))
+			b = codec.AppendInt8(b, elem.MatchType)
 			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.Match), "Match"), elem.Match)
 			if !elem.UnknownTags.IsEmpty() {
 				return e.InElement(e.NotFlexible(), "Components", j)
@@ -159,7 +165,7 @@ func (m *DescribeClientQuotasRequest) encode(e *codec.Encoder, b []byte, version
 			}
 		}
 
-		b = append(b, codec.BoolByte(m.Strict))
+		b = codec.AppendBool(b, m.Strict)
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
@@ -171,7 +177,7 @@ func (m *DescribeClientQuotasRequest) encode(e *codec.Encoder, b []byte, version
 	for j, list := 0, m.Components; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.EntityType), "EntityType"), elem.EntityType...)
-		b = append(b, byte(elem.MatchType))
+		b = codec.AppendInt8(b, elem.MatchType)
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Match), "Match"), elem.Match)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -179,19 +185,15 @@ func (m *DescribeClientQuotasRequest) encode(e *codec.Encoder, b []byte, version
 		}
 	}
 
-	b = append(b, codec.BoolByte(m.Strict))
+	b = codec.AppendBool(b, m.Strict)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeClientQuotasRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 1)
-	n, i := d.ArrayLen(b, i, form, 4, "Components") // checks that the input has 4+ bytes per element
-	if n > cap(m.Components) || m.Components == nil {
-		m.Components = make([]DescribeClientQuotasRequestComponentData, n)
-	}
-	m.Components = m.Components[:n]
+	i = codec.Array(d, b, i, form, 4, &m.Components, "Components")
 	if version == 0 { // not flexible
 		for j, list := 0, m.Components; j < len(list); j++ {
 			elem := &list[j]
@@ -200,11 +202,10 @@ func (m *DescribeClientQuotasRequest) decode(d *codec.Decoder, b []byte, i int, 
 			if i < 0 || len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "MatchType:1"), "Components", j)
 			}
-			elem.MatchType = int8(b[i])
+			elem.MatchType = codec.RunAt(b, i, 1).Int8(0)
 			i++
 
 			i = d.ClassicNullString(b, i, &elem.Match, "Match")
-			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Components", j)
 			}
@@ -217,11 +218,11 @@ func (m *DescribeClientQuotasRequest) decode(d *codec.Decoder, b []byte, i int, 
 			if i < 0 || len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "MatchType:1"), "Components", j)
 			}
-			elem.MatchType = int8(b[i])
+			elem.MatchType = codec.RunAt(b, i, 1).Int8(0)
 			i++
 
 			i = d.CompactNullString(b, i, &elem.Match, "Match")
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Components", j)

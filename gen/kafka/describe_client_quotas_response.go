@@ -3,9 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-	"math"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -154,18 +151,24 @@ func (m *DescribeClientQuotasResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DescribeClientQuotasResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeClientQuotasResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DescribeClientQuotasResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&describeClientQuotasResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs describeClientQuotasResponseSlabs
+	*m = DescribeClientQuotasResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeClientQuotasResponseInfo, version)
 }
@@ -211,17 +214,17 @@ func (m *DescribeClientQuotasResponseValueData) SetDefaults() {
 // describeClientQuotasResponseSlabs batches the allocations of nested slices.
 // See [codec.Slab].
 type describeClientQuotasResponseSlabs struct {
-	describeClientQuotasResponseEntityDataList codec.Slab[DescribeClientQuotasResponseEntityData]
-	describeClientQuotasResponseValueDataList  codec.Slab[DescribeClientQuotasResponseValueData]
+	EntityData codec.Slab[DescribeClientQuotasResponseEntityData]
+	ValueData  codec.Slab[DescribeClientQuotasResponseValueData]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *DescribeClientQuotasResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version == 0 { // not flexible
 		b = codec.Extend(b, 6)
-		p := b[len(b)-6:]
-		binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-		binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+		p := codec.LastRun(b, 6)
+		p.PutInt32(0, m.ThrottleTimeMs)
+		p.PutErrorCode(4, m.ErrorCode)
 
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 
@@ -243,9 +246,9 @@ func (m *DescribeClientQuotasResponse) encode(e *codec.Encoder, b []byte, versio
 
 	// From here on, the version is flexible.
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 
@@ -262,7 +265,7 @@ func (m *DescribeClientQuotasResponse) encode(e *codec.Encoder, b []byte, versio
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeClientQuotasResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeClientQuotasResponseSlabs) int {
 	form := codec.FormOf(version >= 1)
@@ -270,17 +273,7 @@ func (m *DescribeClientQuotasResponse) decode(d *codec.Decoder, b []byte, i int,
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.NullString(b, i, form, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "Entries") // checks that the input has 3+ bytes per element
-	if n < 0 {
-		m.Entries = nil
-	} else {
-		if n > cap(m.Entries) || m.Entries == nil {
-			m.Entries = codec.MakeOuter[DescribeClientQuotasResponseEntryData](n, &slabs.describeClientQuotasResponseEntityDataList)
-		} else if n > len(m.Entries) {
-			clear(m.Entries[len(m.Entries):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.Entries = m.Entries[:n]
-	}
+	i = codec.OuterArray(d, b, i, form|codec.Nullable, 3, &m.Entries, &slabs.EntityData, "Entries")
 	if version == 0 { // not flexible
 		for j := range m.Entries {
 			if i = m.Entries[j].decodeClassic(d, b, i, version, slabs, len(m.Entries)-j); i < 0 {
@@ -317,7 +310,7 @@ func (m *DescribeClientQuotasResponseEntryData) encodeClassic(e *codec.Encoder, 
 	for j, list := 0, m.Values; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.ClassicStringLen(b, len(elem.Key), "Key"), elem.Key...)
-		b = binary.BigEndian.AppendUint64(b, math.Float64bits(elem.Value))
+		b = codec.AppendFloat64(b, elem.Value)
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Values", j)
 		}
@@ -334,26 +327,17 @@ func (m *DescribeClientQuotasResponseEntryData) encodeClassic(e *codec.Encoder, 
 
 // decodeClassic is for versions before 1.
 func (m *DescribeClientQuotasResponseEntryData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeClientQuotasResponseSlabs, remaining int) int {
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Entity") // checks that the input has 4+ bytes per element
-	if n > cap(m.Entity) || m.Entity == nil {
-		m.Entity = slabs.describeClientQuotasResponseEntityDataList.Make(n, remaining, (len(b)-i)/4)
-	}
-	m.Entity = m.Entity[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 4, &m.Entity, &slabs.EntityData, remaining, "Entity")
 	for j, list := 0, m.Entity; j < len(list); j++ {
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.EntityType, "EntityType")
 		i = d.ClassicNullString(b, i, &elem.EntityName, "EntityName")
-		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Entity", j)
 		}
 	}
 
-	n, i = d.ClassicArrayLen(b, i, codec.Classic, 10, "Values") // checks that the input has 10+ bytes per element
-	if n > cap(m.Values) || m.Values == nil {
-		m.Values = slabs.describeClientQuotasResponseValueDataList.Make(n, remaining, (len(b)-i)/10)
-	}
-	m.Values = m.Values[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 10, &m.Values, &slabs.ValueData, remaining, "Values")
 	for j, list := 0, m.Values; j < len(list); j++ {
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.Key, "Key")
@@ -361,13 +345,10 @@ func (m *DescribeClientQuotasResponseEntryData) decodeClassic(d *codec.Decoder, 
 		if i < 0 || len(b)-i < 8 {
 			return d.InElement(d.ShortRun(b, i, "Value:8"), "Values", j)
 		}
-		elem.Value = math.Float64frombits(binary.BigEndian.Uint64(b[i:]))
+		elem.Value = codec.RunAt(b, i, 8).Float64(0)
 		i += 8
-
-		codec.DropTags(&elem.UnknownTags)
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -388,7 +369,7 @@ func (m *DescribeClientQuotasResponseEntryData) encodeFlexible(e *codec.Encoder,
 	for j, list := 0, m.Values; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Key), "Key"), elem.Key...)
-		b = binary.BigEndian.AppendUint64(b, math.Float64bits(elem.Value))
+		b = codec.AppendFloat64(b, elem.Value)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Values", j)
@@ -400,27 +381,19 @@ func (m *DescribeClientQuotasResponseEntryData) encodeFlexible(e *codec.Encoder,
 
 // decodeFlexible is for version 1 and later.
 func (m *DescribeClientQuotasResponseEntryData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeClientQuotasResponseSlabs, remaining int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Entity") // checks that the input has 3+ bytes per element
-	if n > cap(m.Entity) || m.Entity == nil {
-		m.Entity = slabs.describeClientQuotasResponseEntityDataList.Make(n, remaining, (len(b)-i)/3)
-	}
-	m.Entity = m.Entity[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.Entity, &slabs.EntityData, remaining, "Entity")
 	for j, list := 0, m.Entity; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.EntityType, "EntityType")
 		i = d.CompactNullString(b, i, &elem.EntityName, "EntityName")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Entity", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 10, "Values") // checks that the input has 10+ bytes per element
-	if n > cap(m.Values) || m.Values == nil {
-		m.Values = slabs.describeClientQuotasResponseValueDataList.Make(n, remaining, (len(b)-i)/10)
-	}
-	m.Values = m.Values[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 10, &m.Values, &slabs.ValueData, remaining, "Values")
 	for j, list := 0, m.Values; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Key, "Key")
@@ -428,10 +401,10 @@ func (m *DescribeClientQuotasResponseEntryData) decodeFlexible(d *codec.Decoder,
 		if i < 0 || len(b)-i < 8 {
 			return d.InElement(d.ShortRun(b, i, "Value:8"), "Values", j)
 		}
-		elem.Value = math.Float64frombits(binary.BigEndian.Uint64(b[i:]))
+		elem.Value = codec.RunAt(b, i, 8).Float64(0)
 		i += 8
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Values", j)

@@ -95,37 +95,43 @@ func (m *DescribeClusterRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DescribeClusterRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeClusterRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DescribeClusterRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&describeClusterRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = DescribeClusterRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &describeClusterRequestInfo, version)
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *DescribeClusterRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, codec.BoolByte(m.IncludeClusterAuthorizedOperations))
+	b = codec.AppendBool(b, m.IncludeClusterAuthorizedOperations)
 	if version >= 1 {
-		b = append(b, byte(m.EndpointType))
+		b = codec.AppendInt8(b, m.EndpointType)
 	} else if m.EndpointType != 1 {
 		return e.NotInVersionWithDefault("EndpointType", "1")
 	}
 	if version >= 2 {
-		b = append(b, codec.BoolByte(m.IncludeFencedBrokers))
+		b = codec.AppendBool(b, m.IncludeFencedBrokers)
 	} else if m.IncludeFencedBrokers {
 		return e.NotInVersion("IncludeFencedBrokers")
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeClusterRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.IncludeClusterAuthorizedOperations, i = d.Bool(b, i, "IncludeClusterAuthorizedOperations")
@@ -136,8 +142,6 @@ func (m *DescribeClusterRequest) decode(d *codec.Decoder, b []byte, i int, versi
 	}
 	if version >= 2 {
 		m.IncludeFencedBrokers, i = d.Bool(b, i, "IncludeFencedBrokers")
-	} else {
-		m.IncludeFencedBrokers = false
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

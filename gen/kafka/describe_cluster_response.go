@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -169,17 +167,23 @@ func (m *DescribeClusterResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DescribeClusterResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeClusterResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DescribeClusterResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&describeClusterResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = DescribeClusterResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &describeClusterResponseInfo, version)
 }
@@ -196,18 +200,18 @@ func (m *DescribeClusterResponseBroker) SetDefaults() { *m = DescribeClusterResp
 // encode appends m to b, and records the first error in e.
 func (m *DescribeClusterResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	if version >= 1 {
-		b = append(b, byte(m.EndpointType))
+		b = codec.AppendInt8(b, m.EndpointType)
 	} else if m.EndpointType != 1 {
 		return e.NotInVersionWithDefault("EndpointType", "1")
 	}
 	b = append(e.CompactStringLen(b, len(m.ClusterId), "ClusterId"), m.ClusterId...)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ControllerId))
+	b = codec.AppendInt32(b, m.ControllerId)
 
 	b = codec.AppendCompactLen(b, len(m.Brokers))
 	if e.Failed() {
@@ -215,12 +219,12 @@ func (m *DescribeClusterResponse) encode(e *codec.Encoder, b []byte, version int
 	}
 	for j, list := 0, m.Brokers; j < len(list); j++ {
 		elem := &list[j]
-		b = binary.BigEndian.AppendUint32(b, uint32(elem.BrokerId))
+		b = codec.AppendInt32(b, elem.BrokerId)
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
-		b = binary.BigEndian.AppendUint32(b, uint32(elem.Port))
+		b = codec.AppendInt32(b, elem.Port)
 		b = e.CompactNullString(b, elem.Rack, "Rack")
 		if version >= 2 {
-			b = append(b, codec.BoolByte(elem.IsFenced))
+			b = codec.AppendBool(b, elem.IsFenced)
 		} else if elem.IsFenced {
 			return e.InElement(e.NotInVersion("IsFenced"), "Brokers", j)
 		}
@@ -230,11 +234,11 @@ func (m *DescribeClusterResponse) encode(e *codec.Encoder, b []byte, version int
 		}
 	}
 
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ClusterAuthorizedOperations))
+	b = codec.AppendInt32(b, m.ClusterAuthorizedOperations)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeClusterResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
@@ -248,17 +252,13 @@ func (m *DescribeClusterResponse) decode(d *codec.Decoder, b []byte, i int, vers
 	i = d.CompactString(b, i, &m.ClusterId, "ClusterId")
 	m.ControllerId, i = d.Int32(b, i, "ControllerId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 11, "Brokers") // checks that the input has 11+ bytes per element
-	if n > cap(m.Brokers) || m.Brokers == nil {
-		m.Brokers = make([]DescribeClusterResponseBroker, n)
-	}
-	m.Brokers = m.Brokers[:n]
+	i = codec.Array(d, b, i, codec.Compact, 11, &m.Brokers, "Brokers")
 	for j, list := 0, m.Brokers; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "BrokerId:4"), "Brokers", j)
 		}
-		elem.BrokerId = int32(binary.BigEndian.Uint32(b[i:]))
+		elem.BrokerId = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 
 		i = d.CompactString(b, i, &elem.Host, "Host")
@@ -266,7 +266,7 @@ func (m *DescribeClusterResponse) decode(d *codec.Decoder, b []byte, i int, vers
 		if i < 0 || len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "Port:4"), "Brokers", j)
 		}
-		elem.Port = int32(binary.BigEndian.Uint32(b[i:]))
+		elem.Port = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 
 		i = d.CompactNullString(b, i, &elem.Rack, "Rack")
@@ -275,13 +275,11 @@ func (m *DescribeClusterResponse) decode(d *codec.Decoder, b []byte, i int, vers
 			if i < 0 || len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "IsFenced:1"), "Brokers", j)
 			}
-			elem.IsFenced = b[i] != 0
+			elem.IsFenced = codec.RunAt(b, i, 1).Bool(0)
 			i++
-		} else {
-			elem.IsFenced = false
 		}
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Brokers", j)

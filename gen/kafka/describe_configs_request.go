@@ -119,18 +119,24 @@ func (m *DescribeConfigsRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DescribeConfigsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeConfigsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DescribeConfigsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 4 {
 		return codec.Unsupported(&describeConfigsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs describeConfigsRequestSlabs
+	*m = DescribeConfigsRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeConfigsRequestInfo, version)
 }
@@ -165,7 +171,7 @@ func (m *DescribeConfigsRequest) encode(e *codec.Encoder, b []byte, version int1
 		b = codec.AppendClassicLen(b, len(m.Resources))
 		for j, list := 0, m.Resources; j < len(list); j++ {
 			elem := &list[j]
-			b = append(b, byte(elem.ResourceType))
+			b = codec.AppendInt8(b, elem.ResourceType)
 			b = append(e.ClassicStringLen(b, len(elem.ResourceName), "ResourceName"), elem.ResourceName...)
 			b = e.Strings(b, codec.Classic|codec.Nullable, elem.ConfigurationKeys, "ConfigurationKeys")
 			if !elem.UnknownTags.IsEmpty() {
@@ -176,9 +182,9 @@ func (m *DescribeConfigsRequest) encode(e *codec.Encoder, b []byte, version int1
 			}
 		}
 
-		b = append(b, codec.BoolByte(m.IncludeSynonyms))
+		b = codec.AppendBool(b, m.IncludeSynonyms)
 		if version >= 3 {
-			b = append(b, codec.BoolByte(m.IncludeDocumentation))
+			b = codec.AppendBool(b, m.IncludeDocumentation)
 		} else if m.IncludeDocumentation {
 			return e.NotInVersion("IncludeDocumentation")
 		}
@@ -192,7 +198,7 @@ func (m *DescribeConfigsRequest) encode(e *codec.Encoder, b []byte, version int1
 	b = codec.AppendCompactLen(b, len(m.Resources))
 	for j, list := 0, m.Resources; j < len(list); j++ {
 		elem := &list[j]
-		b = append(b, byte(elem.ResourceType))
+		b = codec.AppendInt8(b, elem.ResourceType)
 		b = append(e.CompactStringLen(b, len(elem.ResourceName), "ResourceName"), elem.ResourceName...)
 		b = e.Strings(b, codec.Compact|codec.Nullable, elem.ConfigurationKeys, "ConfigurationKeys")
 		b = e.UnknownTags(b, elem.UnknownTags)
@@ -202,36 +208,29 @@ func (m *DescribeConfigsRequest) encode(e *codec.Encoder, b []byte, version int1
 	}
 
 	b = codec.Extend(b, 2)
-	p := b[len(b)-2:]
-	p[0] = codec.BoolByte(m.IncludeSynonyms)
-	p[1] = codec.BoolByte(m.IncludeDocumentation)
+	p := codec.LastRun(b, 2)
+	p.PutBool(0, m.IncludeSynonyms)
+	p.PutBool(1, m.IncludeDocumentation)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeConfigsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeConfigsRequestSlabs) int {
 	form := codec.FormOf(version >= 4)
-	n, i := d.ArrayLen(b, i, form, 4, "Resources") // checks that the input has 4+ bytes per element
-	if n > cap(m.Resources) || m.Resources == nil {
-		m.Resources = make([]DescribeConfigsRequestResource, n)
-	} else if n > len(m.Resources) {
-		clear(m.Resources[len(m.Resources):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Resources = m.Resources[:n]
+	i = codec.Array(d, b, i, form, 4, &m.Resources, "Resources")
 	if version <= 3 { // not flexible
 		for j, list := 0, m.Resources; j < len(list); j++ {
 			elem := &list[j]
 			if len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "ResourceType:1"), "Resources", j)
 			}
-			elem.ResourceType = int8(b[i])
+			elem.ResourceType = codec.RunAt(b, i, 1).Int8(0)
 			i++
 
 			i = d.ClassicString(b, i, &elem.ResourceName, "ResourceName")
 			i = d.Strings(b, i, codec.Classic|codec.Nullable, &elem.ConfigurationKeys, &slabs.strings, len(m.Resources)-j, "ConfigurationKeys")
-			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Resources", j)
 			}
@@ -242,12 +241,12 @@ func (m *DescribeConfigsRequest) decode(d *codec.Decoder, b []byte, i int, versi
 			if len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "ResourceType:1"), "Resources", j)
 			}
-			elem.ResourceType = int8(b[i])
+			elem.ResourceType = codec.RunAt(b, i, 1).Int8(0)
 			i++
 
 			i = d.CompactString(b, i, &elem.ResourceName, "ResourceName")
 			i = d.Strings(b, i, codec.Compact|codec.Nullable, &elem.ConfigurationKeys, &slabs.strings, len(m.Resources)-j, "ConfigurationKeys")
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Resources", j)
@@ -258,8 +257,6 @@ func (m *DescribeConfigsRequest) decode(d *codec.Decoder, b []byte, i int, versi
 	m.IncludeSynonyms, i = d.Bool(b, i, "IncludeSynonyms")
 	if version >= 3 {
 		m.IncludeDocumentation, i = d.Bool(b, i, "IncludeDocumentation")
-	} else {
-		m.IncludeDocumentation = false
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -206,18 +204,24 @@ func (m *DescribeConfigsResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DescribeConfigsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeConfigsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DescribeConfigsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 4 {
 		return codec.Unsupported(&describeConfigsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs describeConfigsResponseSlabs
+	*m = DescribeConfigsResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeConfigsResponseInfo, version)
 }
@@ -272,14 +276,14 @@ func (m *DescribeConfigsResponseSynonym) SetDefaults() {
 // describeConfigsResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type describeConfigsResponseSlabs struct {
-	describeConfigsResponseResourceResultList codec.Slab[DescribeConfigsResponseResourceResult]
-	describeConfigsResponseSynonymList        codec.Slab[DescribeConfigsResponseSynonym]
+	ResourceResult codec.Slab[DescribeConfigsResponseResourceResult]
+	Synonym        codec.Slab[DescribeConfigsResponseSynonym]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *DescribeConfigsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 3 { // not flexible
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 		b = codec.AppendClassicLen(b, len(m.Results))
 		for j := range m.Results {
@@ -295,7 +299,7 @@ func (m *DescribeConfigsResponse) encode(e *codec.Encoder, b []byte, version int
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	b = codec.AppendCompactLen(b, len(m.Results))
 	for j := range m.Results {
@@ -307,19 +311,13 @@ func (m *DescribeConfigsResponse) encode(e *codec.Encoder, b []byte, version int
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeConfigsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeConfigsResponseSlabs) int {
 	form := codec.FormOf(version >= 4)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ArrayLen(b, i, form, 7, "Results") // checks that the input has 7+ bytes per element
-	if n > cap(m.Results) || m.Results == nil {
-		m.Results = codec.MakeOuter[DescribeConfigsResponseResult](n, &slabs.describeConfigsResponseResourceResultList)
-	} else if n > len(m.Results) {
-		clear(m.Results[len(m.Results):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Results = m.Results[:n]
+	i = codec.OuterArray(d, b, i, form, 7, &m.Results, &slabs.ResourceResult, "Results")
 	if version <= 3 { // not flexible
 		for j := range m.Results {
 			if i = m.Results[j].decodeClassic(d, b, i, version, slabs, len(m.Results)-j); i < 0 {
@@ -339,9 +337,9 @@ func (m *DescribeConfigsResponse) decode(d *codec.Decoder, b []byte, i int, vers
 
 // encodeClassic is for versions before 4.
 func (m *DescribeConfigsResponseResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
-	b = append(b, byte(m.ResourceType))
+	b = codec.AppendInt8(b, m.ResourceType)
 	b = append(e.ClassicStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
 
 	b = codec.AppendClassicLen(b, len(m.Configs))
@@ -365,7 +363,7 @@ func (m *DescribeConfigsResponseResult) decodeClassic(d *codec.Decoder, b []byte
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
 	i = d.ClassicNullString(b, i, &m.ErrorMessage, "ErrorMessage")
@@ -373,18 +371,12 @@ func (m *DescribeConfigsResponseResult) decodeClassic(d *codec.Decoder, b []byte
 	if i < 0 || len(b)-i < 1 {
 		return d.ShortRun(b, i, "ResourceType:1")
 	}
-	m.ResourceType = int8(b[i])
+	m.ResourceType = codec.RunAt(b, i, 1).Int8(0)
 	i++
 
 	i = d.ClassicString(b, i, &m.ResourceName, "ResourceName")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 11, "Configs") // checks that the input has 11+ bytes per element
-	if n > cap(m.Configs) || m.Configs == nil {
-		m.Configs = slabs.describeConfigsResponseResourceResultList.Make(n, remaining, (len(b)-i)/11)
-	} else if n > len(m.Configs) {
-		clear(m.Configs[len(m.Configs):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Configs = m.Configs[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 11, &m.Configs, &slabs.ResourceResult, remaining, "Configs")
 	configsLeft := codec.Groups(remaining, len(m.Configs))
 	for j := range m.Configs {
 		if i = m.Configs[j].decodeClassic(d, b, i, version, slabs, configsLeft-j); i < 0 {
@@ -392,15 +384,14 @@ func (m *DescribeConfigsResponseResult) decodeClassic(d *codec.Decoder, b []byte
 		}
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
 // encodeFlexible is for version 4 and later.
 func (m *DescribeConfigsResponseResult) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
-	b = append(b, byte(m.ResourceType))
+	b = codec.AppendInt8(b, m.ResourceType)
 	b = append(e.CompactStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
 
 	b = codec.AppendCompactLen(b, len(m.Configs))
@@ -421,7 +412,7 @@ func (m *DescribeConfigsResponseResult) decodeFlexible(d *codec.Decoder, b []byt
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
@@ -429,18 +420,12 @@ func (m *DescribeConfigsResponseResult) decodeFlexible(d *codec.Decoder, b []byt
 	if i < 0 || len(b)-i < 1 {
 		return d.ShortRun(b, i, "ResourceType:1")
 	}
-	m.ResourceType = int8(b[i])
+	m.ResourceType = codec.RunAt(b, i, 1).Int8(0)
 	i++
 
 	i = d.CompactString(b, i, &m.ResourceName, "ResourceName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "Configs") // checks that the input has 9+ bytes per element
-	if n > cap(m.Configs) || m.Configs == nil {
-		m.Configs = slabs.describeConfigsResponseResourceResultList.Make(n, remaining, (len(b)-i)/9)
-	} else if n > len(m.Configs) {
-		clear(m.Configs[len(m.Configs):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Configs = m.Configs[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 9, &m.Configs, &slabs.ResourceResult, remaining, "Configs")
 	configsLeft := codec.Groups(remaining, len(m.Configs))
 	for j := range m.Configs {
 		if i = m.Configs[j].decodeFlexible(d, b, i, version, slabs, configsLeft-j); i < 0 {
@@ -457,10 +442,10 @@ func (m *DescribeConfigsResponseResourceResult) encodeClassic(e *codec.Encoder, 
 	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.Value), "Value"), m.Value)
 
 	b = codec.Extend(b, 3)
-	p := b[len(b)-3:]
-	p[0] = codec.BoolByte(m.ReadOnly)
-	p[1] = byte(m.ConfigSource)
-	p[2] = codec.BoolByte(m.IsSensitive)
+	p := codec.LastRun(b, 3)
+	p.PutBool(0, m.ReadOnly)
+	p.PutInt8(1, m.ConfigSource)
+	p.PutBool(2, m.IsSensitive)
 
 	b = codec.AppendClassicLen(b, len(m.Synonyms))
 	if e.Failed() {
@@ -470,7 +455,7 @@ func (m *DescribeConfigsResponseResourceResult) encodeClassic(e *codec.Encoder, 
 		elem := &list[j]
 		b = append(e.ClassicStringLen(b, len(elem.Name), "Name"), elem.Name...)
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value)
-		b = append(b, byte(elem.Source))
+		b = codec.AppendInt8(b, elem.Source)
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Synonyms", j)
 		}
@@ -480,7 +465,7 @@ func (m *DescribeConfigsResponseResourceResult) encodeClassic(e *codec.Encoder, 
 	}
 
 	if version >= 3 {
-		b = append(b, byte(m.ConfigType))
+		b = codec.AppendInt8(b, m.ConfigType)
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.Documentation), "Documentation"), m.Documentation)
 	}
 	if !m.UnknownTags.IsEmpty() {
@@ -497,17 +482,13 @@ func (m *DescribeConfigsResponseResourceResult) decodeClassic(d *codec.Decoder, 
 	if i < 0 || len(b)-i < 3 {
 		return d.ShortRun(b, i, "ReadOnly:1 ConfigSource:1 IsSensitive:1")
 	}
-	p := b[i : i+3]
-	m.ReadOnly = p[0] != 0
-	m.ConfigSource = int8(p[1])
-	m.IsSensitive = p[2] != 0
+	p := codec.RunAt(b, i, 3)
+	m.ReadOnly = p.Bool(0)
+	m.ConfigSource = p.Int8(1)
+	m.IsSensitive = p.Bool(2)
 	i += 3
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 5, "Synonyms") // checks that the input has 5+ bytes per element
-	if n > cap(m.Synonyms) || m.Synonyms == nil {
-		m.Synonyms = slabs.describeConfigsResponseSynonymList.Make(n, remaining, (len(b)-i)/5)
-	}
-	m.Synonyms = m.Synonyms[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 5, &m.Synonyms, &slabs.Synonym, remaining, "Synonyms")
 	for j, list := 0, m.Synonyms; j < len(list); j++ {
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.Name, "Name")
@@ -516,26 +497,22 @@ func (m *DescribeConfigsResponseResourceResult) decodeClassic(d *codec.Decoder, 
 		if i < 0 || len(b)-i < 1 {
 			return d.InElement(d.ShortRun(b, i, "Source:1"), "Synonyms", j)
 		}
-		elem.Source = int8(b[i])
+		elem.Source = codec.RunAt(b, i, 1).Int8(0)
 		i++
-
-		codec.DropTags(&elem.UnknownTags)
 	}
 
 	if version >= 3 {
 		if i < 0 || len(b)-i < 1 {
 			return d.ShortRun(b, i, "ConfigType:1")
 		}
-		m.ConfigType = int8(b[i])
+		m.ConfigType = codec.RunAt(b, i, 1).Int8(0)
 		i++
 
 		i = d.ClassicNullString(b, i, &m.Documentation, "Documentation")
 	} else {
-		m.ConfigType = 0
 		m.Documentation = kwire.StringOf("")
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -545,10 +522,10 @@ func (m *DescribeConfigsResponseResourceResult) encodeFlexible(e *codec.Encoder,
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Value), "Value"), m.Value)
 
 	b = codec.Extend(b, 3)
-	p := b[len(b)-3:]
-	p[0] = codec.BoolByte(m.ReadOnly)
-	p[1] = byte(m.ConfigSource)
-	p[2] = codec.BoolByte(m.IsSensitive)
+	p := codec.LastRun(b, 3)
+	p.PutBool(0, m.ReadOnly)
+	p.PutInt8(1, m.ConfigSource)
+	p.PutBool(2, m.IsSensitive)
 
 	b = codec.AppendCompactLen(b, len(m.Synonyms))
 	if e.Failed() {
@@ -558,14 +535,14 @@ func (m *DescribeConfigsResponseResourceResult) encodeFlexible(e *codec.Encoder,
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value)
-		b = append(b, byte(elem.Source))
+		b = codec.AppendInt8(b, elem.Source)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Synonyms", j)
 		}
 	}
 
-	b = append(b, byte(m.ConfigType))
+	b = codec.AppendInt8(b, m.ConfigType)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Documentation), "Documentation"), m.Documentation)
 	return e.UnknownTags(b, m.UnknownTags)
 }
@@ -578,17 +555,13 @@ func (m *DescribeConfigsResponseResourceResult) decodeFlexible(d *codec.Decoder,
 	if i < 0 || len(b)-i < 3 {
 		return d.ShortRun(b, i, "ReadOnly:1 ConfigSource:1 IsSensitive:1")
 	}
-	p := b[i : i+3]
-	m.ReadOnly = p[0] != 0
-	m.ConfigSource = int8(p[1])
-	m.IsSensitive = p[2] != 0
+	p := codec.RunAt(b, i, 3)
+	m.ReadOnly = p.Bool(0)
+	m.ConfigSource = p.Int8(1)
+	m.IsSensitive = p.Bool(2)
 	i += 3
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 4, "Synonyms") // checks that the input has 4+ bytes per element
-	if n > cap(m.Synonyms) || m.Synonyms == nil {
-		m.Synonyms = slabs.describeConfigsResponseSynonymList.Make(n, remaining, (len(b)-i)/4)
-	}
-	m.Synonyms = m.Synonyms[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 4, &m.Synonyms, &slabs.Synonym, remaining, "Synonyms")
 	for j, list := 0, m.Synonyms; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
@@ -597,10 +570,10 @@ func (m *DescribeConfigsResponseResourceResult) decodeFlexible(d *codec.Decoder,
 		if i < 0 || len(b)-i < 1 {
 			return d.InElement(d.ShortRun(b, i, "Source:1"), "Synonyms", j)
 		}
-		elem.Source = int8(b[i])
+		elem.Source = codec.RunAt(b, i, 1).Int8(0)
 		i++
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Synonyms", j)
@@ -610,7 +583,7 @@ func (m *DescribeConfigsResponseResourceResult) decodeFlexible(d *codec.Decoder,
 	if i < 0 || len(b)-i < 1 {
 		return d.ShortRun(b, i, "ConfigType:1")
 	}
-	m.ConfigType = int8(b[i])
+	m.ConfigType = codec.RunAt(b, i, 1).Int8(0)
 	i++
 
 	i = d.CompactNullString(b, i, &m.Documentation, "Documentation")

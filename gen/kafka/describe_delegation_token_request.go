@@ -109,17 +109,23 @@ func (m *DescribeDelegationTokenRequest) EncodedSize(version int16) (int, error)
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DescribeDelegationTokenRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeDelegationTokenRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DescribeDelegationTokenRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&describeDelegationTokenRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = DescribeDelegationTokenRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &describeDelegationTokenRequestInfo, version)
 }
@@ -172,25 +178,16 @@ func (m *DescribeDelegationTokenRequest) encode(e *codec.Encoder, b []byte, vers
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "Owners") // checks that the input has 3+ bytes per element
-	if n < 0 {
-		m.Owners = nil
-	} else {
-		if n > cap(m.Owners) || m.Owners == nil {
-			m.Owners = make([]DescribeDelegationTokenRequestOwner, n)
-		}
-		m.Owners = m.Owners[:n]
-	}
+	i = codec.Array(d, b, i, form|codec.Nullable, 3, &m.Owners, "Owners")
 	if version <= 1 { // not flexible
 		for j, list := 0, m.Owners; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.PrincipalType, "PrincipalType")
 			i = d.ClassicString(b, i, &elem.PrincipalName, "PrincipalName")
-			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Owners", j)
 			}
@@ -200,7 +197,7 @@ func (m *DescribeDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i in
 			elem := &list[j]
 			i = d.CompactString(b, i, &elem.PrincipalType, "PrincipalType")
 			i = d.CompactString(b, i, &elem.PrincipalName, "PrincipalName")
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Owners", j)

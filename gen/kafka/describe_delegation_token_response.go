@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -167,20 +165,23 @@ func (m *DescribeDelegationTokenResponse) EncodeBuffers(v *kwire.Vector, version
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DescribeDelegationTokenResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeDelegationTokenResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DescribeDelegationTokenResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 3 {
 		return codec.Unsupported(&describeDelegationTokenResponseInfo, version, m == nil)
 	}
-	if len(m.Tokens) > 0 {
-		m.dropInput()
-	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	var slabs describeDelegationTokenResponseSlabs
+	*m = DescribeDelegationTokenResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeDelegationTokenResponseInfo, version)
 }
@@ -212,13 +213,13 @@ func (m *DescribeDelegationTokenResponseDescribedDelegationTokenRenewer) SetDefa
 // describeDelegationTokenResponseSlabs batches the allocations of nested
 // slices. See [codec.Slab].
 type describeDelegationTokenResponseSlabs struct {
-	describeDelegationTokenResponseDescribedDelegationTokenRenewerList codec.Slab[DescribeDelegationTokenResponseDescribedDelegationTokenRenewer]
+	DescribedDelegationTokenRenewer codec.Slab[DescribeDelegationTokenResponseDescribedDelegationTokenRenewer]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *DescribeDelegationTokenResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 1 { // not flexible
-		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendErrorCode(b, m.ErrorCode)
 
 		b = codec.AppendClassicLen(b, len(m.Tokens))
 		for j := range m.Tokens {
@@ -227,7 +228,7 @@ func (m *DescribeDelegationTokenResponse) encode(e *codec.Encoder, b []byte, ver
 			}
 		}
 
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendInt32(b, m.ThrottleTimeMs)
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
@@ -235,7 +236,7 @@ func (m *DescribeDelegationTokenResponse) encode(e *codec.Encoder, b []byte, ver
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 
 	b = codec.AppendCompactLen(b, len(m.Tokens))
 	for j := range m.Tokens {
@@ -244,23 +245,17 @@ func (m *DescribeDelegationTokenResponse) encode(e *codec.Encoder, b []byte, ver
 		}
 	}
 
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeDelegationTokenResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeDelegationTokenResponseSlabs) int {
 	form := codec.FormOf(version >= 2)
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
-	n, i := d.ArrayLen(b, i, form, 30, "Tokens") // checks that the input has 30+ bytes per element
-	if n > cap(m.Tokens) || m.Tokens == nil {
-		m.Tokens = codec.MakeOuter[DescribeDelegationTokenResponseDescribedDelegationToken](n, &slabs.describeDelegationTokenResponseDescribedDelegationTokenRenewerList)
-	} else if n > len(m.Tokens) {
-		clear(m.Tokens[len(m.Tokens):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Tokens = m.Tokens[:n]
+	i = codec.OuterArray(d, b, i, form, 30, &m.Tokens, &slabs.DescribedDelegationTokenRenewer, "Tokens")
 	if version <= 1 { // not flexible
 		for j := range m.Tokens {
 			if i = m.Tokens[j].decodeClassic(d, b, i, version, slabs, len(m.Tokens)-j); i < 0 {
@@ -279,13 +274,6 @@ func (m *DescribeDelegationTokenResponse) decode(d *codec.Decoder, b []byte, i i
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *DescribeDelegationTokenResponse) dropInput() {
-	for j, list := 0, m.Tokens; j < len(list); j++ {
-		list[j].dropInput()
-	}
-}
-
 // encodeClassic is for versions before 2.
 func (m *DescribeDelegationTokenResponseDescribedDelegationToken) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.ClassicStringLen(b, len(m.PrincipalType), "PrincipalType"), m.PrincipalType...)
@@ -298,10 +286,10 @@ func (m *DescribeDelegationTokenResponseDescribedDelegationToken) encodeClassic(
 	}
 
 	b = codec.Extend(b, 24)
-	p := b[len(b)-24:]
-	binary.BigEndian.PutUint64(p, uint64(m.IssueTimestamp))
-	binary.BigEndian.PutUint64(p[8:], uint64(m.ExpiryTimestamp))
-	binary.BigEndian.PutUint64(p[16:], uint64(m.MaxTimestamp))
+	p := codec.LastRun(b, 24)
+	p.PutInt64(0, m.IssueTimestamp)
+	p.PutInt64(8, m.ExpiryTimestamp)
+	p.PutInt64(16, m.MaxTimestamp)
 
 	b = append(e.ClassicStringLen(b, len(m.TokenId), "TokenId"), m.TokenId...)
 	b = codec.AppendClassicLen(b, len(m.Hmac))
@@ -333,37 +321,29 @@ func (m *DescribeDelegationTokenResponseDescribedDelegationToken) encodeClassic(
 func (m *DescribeDelegationTokenResponseDescribedDelegationToken) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeDelegationTokenResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.PrincipalType, "PrincipalType")
 	i = d.ClassicString(b, i, &m.PrincipalName, "PrincipalName")
-	m.TokenRequesterPrincipalType = ""
-	m.TokenRequesterPrincipalName = ""
 
 	if i < 0 || len(b)-i < 24 {
 		return d.ShortRun(b, i, "IssueTimestamp:8 ExpiryTimestamp:8 MaxTimestamp:8")
 	}
-	p := b[i : i+24]
-	m.IssueTimestamp = int64(binary.BigEndian.Uint64(p))
-	m.ExpiryTimestamp = int64(binary.BigEndian.Uint64(p[8:]))
-	m.MaxTimestamp = int64(binary.BigEndian.Uint64(p[16:]))
+	p := codec.RunAt(b, i, 24)
+	m.IssueTimestamp = p.Int64(0)
+	m.ExpiryTimestamp = p.Int64(8)
+	m.MaxTimestamp = p.Int64(16)
 	i += 24
 
 	i = d.ClassicString(b, i, &m.TokenId, "TokenId")
 	i = d.ClassicBytes(b, i, codec.Classic, &m.Hmac, "Hmac")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Renewers") // checks that the input has 4+ bytes per element
-	if n > cap(m.Renewers) || m.Renewers == nil {
-		m.Renewers = slabs.describeDelegationTokenResponseDescribedDelegationTokenRenewerList.Make(n, remaining, (len(b)-i)/4)
-	}
-	m.Renewers = m.Renewers[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 4, &m.Renewers, &slabs.DescribedDelegationTokenRenewer, remaining, "Renewers")
 	for j, list := 0, m.Renewers; j < len(list); j++ {
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.PrincipalType, "PrincipalType")
 		i = d.ClassicString(b, i, &elem.PrincipalName, "PrincipalName")
-		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Renewers", j)
 		}
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -384,14 +364,13 @@ func (m *DescribeDelegationTokenResponseDescribedDelegationToken) encodeFlexible
 	}
 
 	b = codec.Extend(b, 24)
-	p := b[len(b)-24:]
-	binary.BigEndian.PutUint64(p, uint64(m.IssueTimestamp))
-	binary.BigEndian.PutUint64(p[8:], uint64(m.ExpiryTimestamp))
-	binary.BigEndian.PutUint64(p[16:], uint64(m.MaxTimestamp))
+	p := codec.LastRun(b, 24)
+	p.PutInt64(0, m.IssueTimestamp)
+	p.PutInt64(8, m.ExpiryTimestamp)
+	p.PutInt64(16, m.MaxTimestamp)
 
 	b = append(e.CompactStringLen(b, len(m.TokenId), "TokenId"), m.TokenId...)
-	b = codec.AppendCompactLen(b, len(m.Hmac))
-	b = e.Content(b, m.Hmac)
+	b = e.CompactBytes(b, codec.Compact, m.Hmac)
 
 	b = codec.AppendCompactLen(b, len(m.Renewers))
 	if e.Failed() {
@@ -417,33 +396,26 @@ func (m *DescribeDelegationTokenResponseDescribedDelegationToken) decodeFlexible
 	if version >= 3 {
 		i = d.CompactString(b, i, &m.TokenRequesterPrincipalType, "TokenRequesterPrincipalType")
 		i = d.CompactString(b, i, &m.TokenRequesterPrincipalName, "TokenRequesterPrincipalName")
-	} else {
-		m.TokenRequesterPrincipalType = ""
-		m.TokenRequesterPrincipalName = ""
 	}
 
 	if i < 0 || len(b)-i < 24 {
 		return d.ShortRun(b, i, "IssueTimestamp:8 ExpiryTimestamp:8 MaxTimestamp:8")
 	}
-	p := b[i : i+24]
-	m.IssueTimestamp = int64(binary.BigEndian.Uint64(p))
-	m.ExpiryTimestamp = int64(binary.BigEndian.Uint64(p[8:]))
-	m.MaxTimestamp = int64(binary.BigEndian.Uint64(p[16:]))
+	p := codec.RunAt(b, i, 24)
+	m.IssueTimestamp = p.Int64(0)
+	m.ExpiryTimestamp = p.Int64(8)
+	m.MaxTimestamp = p.Int64(16)
 	i += 24
 
 	i = d.CompactString(b, i, &m.TokenId, "TokenId")
 	i = d.CompactBytes(b, i, codec.Compact, &m.Hmac, "Hmac")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Renewers") // checks that the input has 3+ bytes per element
-	if n > cap(m.Renewers) || m.Renewers == nil {
-		m.Renewers = slabs.describeDelegationTokenResponseDescribedDelegationTokenRenewerList.Make(n, remaining, (len(b)-i)/3)
-	}
-	m.Renewers = m.Renewers[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.Renewers, &slabs.DescribedDelegationTokenRenewer, remaining, "Renewers")
 	for j, list := 0, m.Renewers; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.PrincipalType, "PrincipalType")
 		i = d.CompactString(b, i, &elem.PrincipalName, "PrincipalName")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Renewers", j)
@@ -451,10 +423,4 @@ func (m *DescribeDelegationTokenResponseDescribedDelegationToken) decodeFlexible
 	}
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *DescribeDelegationTokenResponseDescribedDelegationToken) dropInput() {
-	m.Hmac = nil
-	codec.DropTags(&m.UnknownTags)
 }

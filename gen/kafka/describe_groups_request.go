@@ -83,17 +83,23 @@ func (m *DescribeGroupsRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DescribeGroupsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeGroupsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DescribeGroupsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&describeGroupsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = DescribeGroupsRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &describeGroupsRequestInfo, version)
 }
@@ -103,7 +109,7 @@ func (m *DescribeGroupsRequest) encode(e *codec.Encoder, b []byte, version int16
 	if version <= 4 { // not flexible
 		b = e.Strings(b, codec.Classic, m.Groups, "Groups")
 		if version >= 3 {
-			b = append(b, codec.BoolByte(m.IncludeAuthorizedOperations))
+			b = codec.AppendBool(b, m.IncludeAuthorizedOperations)
 		} else if m.IncludeAuthorizedOperations {
 			return e.NotInVersion("IncludeAuthorizedOperations")
 		}
@@ -115,19 +121,17 @@ func (m *DescribeGroupsRequest) encode(e *codec.Encoder, b []byte, version int16
 
 	// From here on, the version is flexible.
 	b = e.Strings(b, codec.Compact, m.Groups, "Groups")
-	b = append(b, codec.BoolByte(m.IncludeAuthorizedOperations))
+	b = codec.AppendBool(b, m.IncludeAuthorizedOperations)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeGroupsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 5)
 	i = d.Strings(b, i, form, &m.Groups, nil, 1, "Groups")
 	if version >= 3 {
 		m.IncludeAuthorizedOperations, i = d.Bool(b, i, "IncludeAuthorizedOperations")
-	} else {
-		m.IncludeAuthorizedOperations = false
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

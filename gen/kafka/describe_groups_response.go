@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -191,20 +189,23 @@ func (m *DescribeGroupsResponse) EncodeBuffers(v *kwire.Vector, version int16) (
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DescribeGroupsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeGroupsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DescribeGroupsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&describeGroupsResponseInfo, version, m == nil)
 	}
-	if len(m.Groups) > 0 {
-		m.dropInput()
-	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	var slabs describeGroupsResponseSlabs
+	*m = DescribeGroupsResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeGroupsResponseInfo, version)
 }
@@ -239,14 +240,14 @@ func (m *DescribeGroupsResponseDescribedGroupMember) SetDefaults() {
 // describeGroupsResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type describeGroupsResponseSlabs struct {
-	describeGroupsResponseDescribedGroupMemberList codec.Slab[DescribeGroupsResponseDescribedGroupMember]
+	DescribedGroupMember codec.Slab[DescribeGroupsResponseDescribedGroupMember]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *DescribeGroupsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 4 { // not flexible
 		if version >= 1 {
-			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+			b = codec.AppendInt32(b, m.ThrottleTimeMs)
 		}
 
 		b = codec.AppendClassicLen(b, len(m.Groups))
@@ -263,7 +264,7 @@ func (m *DescribeGroupsResponse) encode(e *codec.Encoder, b []byte, version int1
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	b = codec.AppendCompactLen(b, len(m.Groups))
 	for j := range m.Groups {
@@ -275,23 +276,15 @@ func (m *DescribeGroupsResponse) encode(e *codec.Encoder, b []byte, version int1
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeGroupsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeGroupsResponseSlabs) int {
 	form := codec.FormOf(version >= 5)
 	if version >= 1 {
 		m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	} else {
-		m.ThrottleTimeMs = 0
 	}
 
-	n, i := d.ArrayLen(b, i, form, 12, "Groups") // checks that the input has 12+ bytes per element
-	if n > cap(m.Groups) || m.Groups == nil {
-		m.Groups = codec.MakeOuter[DescribeGroupsResponseDescribedGroup](n, &slabs.describeGroupsResponseDescribedGroupMemberList)
-	} else if n > len(m.Groups) {
-		clear(m.Groups[len(m.Groups):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Groups = m.Groups[:n]
+	i = codec.OuterArray(d, b, i, form, 12, &m.Groups, &slabs.DescribedGroupMember, "Groups")
 	if version <= 4 { // not flexible
 		for j := range m.Groups {
 			if i = m.Groups[j].decodeClassic(d, b, i, version, slabs, len(m.Groups)-j); i < 0 {
@@ -309,16 +302,9 @@ func (m *DescribeGroupsResponse) decode(d *codec.Decoder, b []byte, i int, versi
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *DescribeGroupsResponse) dropInput() {
-	for j, list := 0, m.Groups; j < len(list); j++ {
-		list[j].dropInput()
-	}
-}
-
 // encodeClassic is for versions before 5.
 func (m *DescribeGroupsResponseDescribedGroup) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	if m.ErrorMessage.Valid {
 		return e.NotInVersion("ErrorMessage")
 	}
@@ -352,7 +338,7 @@ func (m *DescribeGroupsResponseDescribedGroup) encodeClassic(e *codec.Encoder, b
 	}
 
 	if version >= 3 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.AuthorizedOperations))
+		b = codec.AppendInt32(b, m.AuthorizedOperations)
 	} else if m.AuthorizedOperations != -2147483648 {
 		return e.NotInVersionWithDefault("AuthorizedOperations", "-2147483648")
 	}
@@ -367,33 +353,25 @@ func (m *DescribeGroupsResponseDescribedGroup) decodeClassic(d *codec.Decoder, b
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
-	m.ErrorMessage = kwire.NullString{}
 	i = d.ClassicString(b, i, &m.GroupId, "GroupId")
 	i = d.ClassicString(b, i, &m.GroupState, "GroupState")
 	i = d.ClassicString(b, i, &m.ProtocolType, "ProtocolType")
 	i = d.ClassicString(b, i, &m.ProtocolData, "ProtocolData")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Members") // checks that the input has 14+ bytes per element
-	if n > cap(m.Members) || m.Members == nil {
-		m.Members = slabs.describeGroupsResponseDescribedGroupMemberList.Make(n, remaining, (len(b)-i)/14)
-	}
-	m.Members = m.Members[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 14, &m.Members, &slabs.DescribedGroupMember, remaining, "Members")
 	for j, list := 0, m.Members; j < len(list); j++ {
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.MemberId, "MemberId")
 		if version >= 4 {
 			i = d.ClassicNullString(b, i, &elem.GroupInstanceId, "GroupInstanceId")
-		} else {
-			elem.GroupInstanceId = kwire.NullString{}
 		}
 		i = d.ClassicString(b, i, &elem.ClientId, "ClientId")
 		i = d.ClassicString(b, i, &elem.ClientHost, "ClientHost")
 		i = d.ClassicBytes(b, i, codec.Classic, &elem.MemberMetadata, "MemberMetadata")
 		i = d.ClassicBytes(b, i, codec.Classic, &elem.MemberAssignment, "MemberAssignment")
-		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Members", j)
 		}
@@ -403,19 +381,18 @@ func (m *DescribeGroupsResponseDescribedGroup) decodeClassic(d *codec.Decoder, b
 		if i < 0 || len(b)-i < 4 {
 			return d.ShortRun(b, i, "AuthorizedOperations:4")
 		}
-		m.AuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
+		m.AuthorizedOperations = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 	} else {
 		m.AuthorizedOperations = -2147483648
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
 // encodeFlexible is for version 5 and later.
 func (m *DescribeGroupsResponseDescribedGroup) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	if version >= 6 {
 		b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	} else if m.ErrorMessage.Valid {
@@ -436,17 +413,15 @@ func (m *DescribeGroupsResponseDescribedGroup) encodeFlexible(e *codec.Encoder, 
 		b = e.CompactNullString(b, elem.GroupInstanceId, "GroupInstanceId")
 		b = append(e.CompactStringLen(b, len(elem.ClientId), "ClientId"), elem.ClientId...)
 		b = append(e.CompactStringLen(b, len(elem.ClientHost), "ClientHost"), elem.ClientHost...)
-		b = codec.AppendCompactLen(b, len(elem.MemberMetadata))
-		b = e.Content(b, elem.MemberMetadata)
-		b = codec.AppendCompactLen(b, len(elem.MemberAssignment))
-		b = e.Content(b, elem.MemberAssignment)
+		b = e.CompactBytes(b, codec.Compact, elem.MemberMetadata)
+		b = e.CompactBytes(b, codec.Compact, elem.MemberAssignment)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Members", j)
 		}
 	}
 
-	b = binary.BigEndian.AppendUint32(b, uint32(m.AuthorizedOperations))
+	b = codec.AppendInt32(b, m.AuthorizedOperations)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -455,24 +430,18 @@ func (m *DescribeGroupsResponseDescribedGroup) decodeFlexible(d *codec.Decoder, 
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
 	if version >= 6 {
 		i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-	} else {
-		m.ErrorMessage = kwire.NullString{}
 	}
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 	i = d.CompactString(b, i, &m.GroupState, "GroupState")
 	i = d.CompactString(b, i, &m.ProtocolType, "ProtocolType")
 	i = d.CompactString(b, i, &m.ProtocolData, "ProtocolData")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Members") // checks that the input has 7+ bytes per element
-	if n > cap(m.Members) || m.Members == nil {
-		m.Members = slabs.describeGroupsResponseDescribedGroupMemberList.Make(n, remaining, (len(b)-i)/7)
-	}
-	m.Members = m.Members[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 7, &m.Members, &slabs.DescribedGroupMember, remaining, "Members")
 	for j, list := 0, m.Members; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.MemberId, "MemberId")
@@ -481,7 +450,7 @@ func (m *DescribeGroupsResponseDescribedGroup) decodeFlexible(d *codec.Decoder, 
 		i = d.CompactString(b, i, &elem.ClientHost, "ClientHost")
 		i = d.CompactBytes(b, i, codec.Compact, &elem.MemberMetadata, "MemberMetadata")
 		i = d.CompactBytes(b, i, codec.Compact, &elem.MemberAssignment, "MemberAssignment")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Members", j)
@@ -491,23 +460,8 @@ func (m *DescribeGroupsResponseDescribedGroup) decodeFlexible(d *codec.Decoder, 
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "AuthorizedOperations:4")
 	}
-	m.AuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
+	m.AuthorizedOperations = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
-}
-
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *DescribeGroupsResponseDescribedGroup) dropInput() {
-	for j, list := 0, m.Members; j < len(list); j++ {
-		list[j].dropInput()
-	}
-	codec.DropTags(&m.UnknownTags)
-}
-
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *DescribeGroupsResponseDescribedGroupMember) dropInput() {
-	m.MemberMetadata = nil
-	m.MemberAssignment = nil
-	codec.DropTags(&m.UnknownTags)
 }

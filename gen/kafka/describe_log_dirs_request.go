@@ -125,18 +125,24 @@ func (m *DescribeLogDirsRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DescribeLogDirsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeLogDirsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DescribeLogDirsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 5 {
 		return codec.Unsupported(&describeLogDirsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs describeLogDirsRequestSlabs
+	*m = DescribeLogDirsRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeLogDirsRequestInfo, version)
 }
@@ -196,28 +202,17 @@ func (m *DescribeLogDirsRequest) encode(e *codec.Encoder, b []byte, version int1
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeLogDirsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsRequestSlabs) int {
 	form := codec.FormOf(version >= 2)
-	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "Topics") // checks that the input has 3+ bytes per element
-	d.ExpectTopics(n)
-	if n < 0 {
-		m.Topics = nil
-	} else {
-		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = make([]DescribeLogDirsRequestDescribableLogDirTopic, n)
-		} else if n > len(m.Topics) {
-			clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.Topics = m.Topics[:n]
-	}
+	i = codec.Array(d, b, i, form|codec.Nullable, 3, &m.Topics, "Topics")
+	d.ExpectTopics(len(m.Topics))
 	if version <= 1 { // not flexible
 		for j, list := 0, m.Topics; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.Topic, "Topic")
 			i = d.ClassicInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.Topics)-j, "Partitions")
-			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Topics", j)
 			}
@@ -227,7 +222,7 @@ func (m *DescribeLogDirsRequest) decode(d *codec.Decoder, b []byte, i int, versi
 			elem := &list[j]
 			i = d.CompactString(b, i, &elem.Topic, "Topic")
 			i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.Topics)-j, "Partitions")
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Topics", j)

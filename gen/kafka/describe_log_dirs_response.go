@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -180,18 +178,24 @@ func (m *DescribeLogDirsResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DescribeLogDirsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeLogDirsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DescribeLogDirsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 5 {
 		return codec.Unsupported(&describeLogDirsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs describeLogDirsResponseSlabs
+	*m = DescribeLogDirsResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeLogDirsResponseInfo, version)
 }
@@ -233,14 +237,14 @@ func (m *DescribeLogDirsResponsePartition) SetDefaults() { *m = DescribeLogDirsR
 // describeLogDirsResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type describeLogDirsResponseSlabs struct {
-	describeLogDirsResponsePartitionList codec.Slab[DescribeLogDirsResponsePartition]
-	describeLogDirsResponseTopicList     codec.Slab[DescribeLogDirsResponseTopic]
+	Partition codec.Slab[DescribeLogDirsResponsePartition]
+	Topic     codec.Slab[DescribeLogDirsResponseTopic]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *DescribeLogDirsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 1 { // not flexible
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 		b = codec.AppendClassicLen(b, len(m.Results))
 		for j := range m.Results {
@@ -256,9 +260,9 @@ func (m *DescribeLogDirsResponse) encode(e *codec.Encoder, b []byte, version int
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 	if version >= 3 {
-		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendErrorCode(b, m.ErrorCode)
 	}
 
 	b = codec.AppendCompactLen(b, len(m.Results))
@@ -271,24 +275,16 @@ func (m *DescribeLogDirsResponse) encode(e *codec.Encoder, b []byte, version int
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeLogDirsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsResponseSlabs) int {
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	if version >= 3 {
 		m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-	} else {
-		m.ErrorCode = 0
 	}
 
-	n, i := d.ArrayLen(b, i, form, 5, "Results") // checks that the input has 5+ bytes per element
-	if n > cap(m.Results) || m.Results == nil {
-		m.Results = codec.MakeOuter[DescribeLogDirsResponseResult](n, &slabs.describeLogDirsResponseTopicList)
-	} else if n > len(m.Results) {
-		clear(m.Results[len(m.Results):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Results = m.Results[:n]
+	i = codec.OuterArray(d, b, i, form, 5, &m.Results, &slabs.Topic, "Results")
 	if version <= 1 { // not flexible
 		for j := range m.Results {
 			if i = m.Results[j].decodeClassic(d, b, i, version, slabs, len(m.Results)-j); i < 0 {
@@ -308,7 +304,7 @@ func (m *DescribeLogDirsResponse) decode(d *codec.Decoder, b []byte, i int, vers
 
 // encodeClassic is for versions before 2.
 func (m *DescribeLogDirsResponseResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	b = append(e.ClassicStringLen(b, len(m.LogDir), "LogDir"), m.LogDir...)
 
 	b = codec.AppendClassicLen(b, len(m.Topics))
@@ -332,18 +328,12 @@ func (m *DescribeLogDirsResponseResult) decodeClassic(d *codec.Decoder, b []byte
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
 	i = d.ClassicString(b, i, &m.LogDir, "LogDir")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics") // checks that the input has 6+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.describeLogDirsResponseTopicList.Make(n, remaining, (len(b)-i)/6)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 6, &m.Topics, &slabs.Topic, remaining, "Topics")
 	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, topicsLeft-j); i < 0 {
@@ -353,14 +343,12 @@ func (m *DescribeLogDirsResponseResult) decodeClassic(d *codec.Decoder, b []byte
 
 	m.TotalBytes = -1
 	m.UsableBytes = -1
-	m.IsCordoned = false
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
 // encodeFlexible is for version 2 and later.
 func (m *DescribeLogDirsResponseResult) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	b = append(e.CompactStringLen(b, len(m.LogDir), "LogDir"), m.LogDir...)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
@@ -375,13 +363,13 @@ func (m *DescribeLogDirsResponseResult) encodeFlexible(e *codec.Encoder, b []byt
 
 	if version >= 4 {
 		b = codec.Extend(b, 16)
-		p := b[len(b)-16:]
-		binary.BigEndian.PutUint64(p, uint64(m.TotalBytes))
-		binary.BigEndian.PutUint64(p[8:], uint64(m.UsableBytes))
+		p := codec.LastRun(b, 16)
+		p.PutInt64(0, m.TotalBytes)
+		p.PutInt64(8, m.UsableBytes)
 	}
 
 	if version >= 5 {
-		b = append(b, codec.BoolByte(m.IsCordoned))
+		b = codec.AppendBool(b, m.IsCordoned)
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
@@ -391,18 +379,12 @@ func (m *DescribeLogDirsResponseResult) decodeFlexible(d *codec.Decoder, b []byt
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
 	i = d.CompactString(b, i, &m.LogDir, "LogDir")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.describeLogDirsResponseTopicList.Make(n, remaining, (len(b)-i)/3)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.Topics, &slabs.Topic, remaining, "Topics")
 	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, topicsLeft-j); i < 0 {
@@ -414,9 +396,9 @@ func (m *DescribeLogDirsResponseResult) decodeFlexible(d *codec.Decoder, b []byt
 		if i < 0 || len(b)-i < 16 {
 			return d.ShortRun(b, i, "TotalBytes:8 UsableBytes:8")
 		}
-		p := b[i : i+16]
-		m.TotalBytes = int64(binary.BigEndian.Uint64(p))
-		m.UsableBytes = int64(binary.BigEndian.Uint64(p[8:]))
+		p := codec.RunAt(b, i, 16)
+		m.TotalBytes = p.Int64(0)
+		m.UsableBytes = p.Int64(8)
 		i += 16
 	} else {
 		m.TotalBytes = -1
@@ -427,10 +409,8 @@ func (m *DescribeLogDirsResponseResult) decodeFlexible(d *codec.Decoder, b []byt
 		if i < 0 || len(b)-i < 1 {
 			return d.ShortRun(b, i, "IsCordoned:1")
 		}
-		m.IsCordoned = b[i] != 0
+		m.IsCordoned = codec.RunAt(b, i, 1).Bool(0)
 		i++
-	} else {
-		m.IsCordoned = false
 	}
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
@@ -447,11 +427,11 @@ func (m *DescribeLogDirsResponseTopic) encodeClassic(e *codec.Encoder, b []byte,
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 21)
-		p := b[len(b)-21:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint64(p[4:], uint64(elem.PartitionSize))
-		binary.BigEndian.PutUint64(p[12:], uint64(elem.OffsetLag))
-		p[20] = codec.BoolByte(elem.IsFutureKey)
+		p := codec.LastRun(b, 21)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutInt64(4, elem.PartitionSize)
+		p.PutInt64(12, elem.OffsetLag)
+		p.PutBool(20, elem.IsFutureKey)
 
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
@@ -468,27 +448,20 @@ func (m *DescribeLogDirsResponseTopic) encodeClassic(e *codec.Encoder, b []byte,
 func (m *DescribeLogDirsResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 21, "Partitions") // checks that the input has 21+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.describeLogDirsResponsePartitionList.Make(n, remaining, (len(b)-i)/21)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 21, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 21 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 PartitionSize:8 OffsetLag:8 IsFutureKey:1"), "Partitions", j)
 		}
-		p := b[i : i+21]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.PartitionSize = int64(binary.BigEndian.Uint64(p[4:]))
-		elem.OffsetLag = int64(binary.BigEndian.Uint64(p[12:]))
-		elem.IsFutureKey = p[20] != 0
+		p := codec.RunAt(b, i, 21)
+		elem.PartitionIndex = p.Int32(0)
+		elem.PartitionSize = p.Int64(4)
+		elem.OffsetLag = p.Int64(12)
+		elem.IsFutureKey = p.Bool(20)
 		i += 21
-
-		codec.DropTags(&elem.UnknownTags)
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -503,11 +476,11 @@ func (m *DescribeLogDirsResponseTopic) encodeFlexible(e *codec.Encoder, b []byte
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 21)
-		p := b[len(b)-21:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint64(p[4:], uint64(elem.PartitionSize))
-		binary.BigEndian.PutUint64(p[12:], uint64(elem.OffsetLag))
-		p[20] = codec.BoolByte(elem.IsFutureKey)
+		p := codec.LastRun(b, 21)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutInt64(4, elem.PartitionSize)
+		p.PutInt64(12, elem.OffsetLag)
+		p.PutBool(20, elem.IsFutureKey)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -523,24 +496,20 @@ func (m *DescribeLogDirsResponseTopic) encodeFlexible(e *codec.Encoder, b []byte
 func (m *DescribeLogDirsResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 22, "Partitions") // checks that the input has 22+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.describeLogDirsResponsePartitionList.Make(n, remaining, (len(b)-i)/22)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 22, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 21 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 PartitionSize:8 OffsetLag:8 IsFutureKey:1"), "Partitions", j)
 		}
-		p := b[i : i+21]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.PartitionSize = int64(binary.BigEndian.Uint64(p[4:]))
-		elem.OffsetLag = int64(binary.BigEndian.Uint64(p[12:]))
-		elem.IsFutureKey = p[20] != 0
+		p := codec.RunAt(b, i, 21)
+		elem.PartitionIndex = p.Int32(0)
+		elem.PartitionSize = p.Int64(4)
+		elem.OffsetLag = p.Int64(12)
+		elem.IsFutureKey = p.Bool(20)
 		i += 21
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -158,18 +156,24 @@ func (m *DescribeProducersResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DescribeProducersResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeProducersResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DescribeProducersResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&describeProducersResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs describeProducersResponseSlabs
+	*m = DescribeProducersResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeProducersResponseInfo, version)
 }
@@ -219,13 +223,13 @@ func (m *DescribeProducersResponseProducerState) SetDefaults() {
 // describeProducersResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type describeProducersResponseSlabs struct {
-	describeProducersResponsePartitionResponseList codec.Slab[DescribeProducersResponsePartitionResponse]
-	describeProducersResponseProducerStateList     codec.Slab[DescribeProducersResponseProducerState]
+	PartitionResponse codec.Slab[DescribeProducersResponsePartitionResponse]
+	ProducerState     codec.Slab[DescribeProducersResponseProducerState]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *DescribeProducersResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -237,18 +241,12 @@ func (m *DescribeProducersResponse) encode(e *codec.Encoder, b []byte, version i
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeProducersResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeProducersResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[DescribeProducersResponseTopicResponse](n, &slabs.describeProducersResponsePartitionResponseList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 3, &m.Topics, &slabs.PartitionResponse, "Topics")
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 			return d.InElement(i, "Topics", j)
@@ -277,13 +275,7 @@ func (m *DescribeProducersResponseTopicResponse) encode(e *codec.Encoder, b []by
 func (m *DescribeProducersResponseTopicResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeProducersResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "Partitions") // checks that the input has 9+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.describeProducersResponsePartitionResponseList.Make(n, remaining, (len(b)-i)/9)
-	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 9, &m.Partitions, &slabs.PartitionResponse, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
@@ -296,9 +288,9 @@ func (m *DescribeProducersResponseTopicResponse) decode(d *codec.Decoder, b []by
 
 func (m *DescribeProducersResponsePartitionResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.PartitionIndex))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.PartitionIndex)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 
@@ -309,13 +301,13 @@ func (m *DescribeProducersResponsePartitionResponse) encode(e *codec.Encoder, b 
 	for j, list := 0, m.ActiveProducers; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 36)
-		p := b[len(b)-36:]
-		binary.BigEndian.PutUint64(p, uint64(elem.ProducerId))
-		binary.BigEndian.PutUint32(p[8:], uint32(elem.ProducerEpoch))
-		binary.BigEndian.PutUint32(p[12:], uint32(elem.LastSequence))
-		binary.BigEndian.PutUint64(p[16:], uint64(elem.LastTimestamp))
-		binary.BigEndian.PutUint32(p[24:], uint32(elem.CoordinatorEpoch))
-		binary.BigEndian.PutUint64(p[28:], uint64(elem.CurrentTxnStartOffset))
+		p := codec.LastRun(b, 36)
+		p.PutInt64(0, elem.ProducerId)
+		p.PutInt32(8, elem.ProducerEpoch)
+		p.PutInt32(12, elem.LastSequence)
+		p.PutInt64(16, elem.LastTimestamp)
+		p.PutInt32(24, elem.CoordinatorEpoch)
+		p.PutInt64(28, elem.CurrentTxnStartOffset)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -331,33 +323,29 @@ func (m *DescribeProducersResponsePartitionResponse) decode(d *codec.Decoder, b 
 	if len(b)-i < 6 {
 		return d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2")
 	}
-	p := b[i : i+6]
-	m.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+	p := codec.RunAt(b, i, 6)
+	m.PartitionIndex = p.Int32(0)
+	m.ErrorCode = p.ErrorCode(4)
 	i += 6
 
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 37, "ActiveProducers") // checks that the input has 37+ bytes per element
-	if n > cap(m.ActiveProducers) || m.ActiveProducers == nil {
-		m.ActiveProducers = slabs.describeProducersResponseProducerStateList.Make(n, remaining, (len(b)-i)/37)
-	}
-	m.ActiveProducers = m.ActiveProducers[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 37, &m.ActiveProducers, &slabs.ProducerState, remaining, "ActiveProducers")
 	for j, list := 0, m.ActiveProducers; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 36 {
 			return d.InElement(d.ShortRun(b, i, "ProducerId:8 ProducerEpoch:4 LastSequence:4 LastTimestamp:8 CoordinatorEpoch:4 CurrentTxnStartOffset:8"), "ActiveProducers", j)
 		}
-		p := b[i : i+36]
-		elem.ProducerId = int64(binary.BigEndian.Uint64(p))
-		elem.ProducerEpoch = int32(binary.BigEndian.Uint32(p[8:]))
-		elem.LastSequence = int32(binary.BigEndian.Uint32(p[12:]))
-		elem.LastTimestamp = int64(binary.BigEndian.Uint64(p[16:]))
-		elem.CoordinatorEpoch = int32(binary.BigEndian.Uint32(p[24:]))
-		elem.CurrentTxnStartOffset = int64(binary.BigEndian.Uint64(p[28:]))
+		p := codec.RunAt(b, i, 36)
+		elem.ProducerId = p.Int64(0)
+		elem.ProducerEpoch = p.Int32(8)
+		elem.LastSequence = p.Int32(12)
+		elem.LastTimestamp = p.Int64(16)
+		elem.CoordinatorEpoch = p.Int32(24)
+		elem.CurrentTxnStartOffset = p.Int64(28)
 		i += 36
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "ActiveProducers", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -262,18 +260,24 @@ func (m *DescribeQuorumResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DescribeQuorumResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeQuorumResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DescribeQuorumResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&describeQuorumResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs describeQuorumResponseSlabs
+	*m = DescribeQuorumResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeQuorumResponseInfo, version)
 }
@@ -350,14 +354,14 @@ func (m *DescribeQuorumResponseReplicaState) SetDefaults() {
 // describeQuorumResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type describeQuorumResponseSlabs struct {
-	describeQuorumResponseListenerList      codec.Slab[DescribeQuorumResponseListener]
-	describeQuorumResponsePartitionDataList codec.Slab[DescribeQuorumResponsePartitionData]
-	describeQuorumResponseReplicaStateList  codec.Slab[DescribeQuorumResponseReplicaState]
+	Listener      codec.Slab[DescribeQuorumResponseListener]
+	PartitionData codec.Slab[DescribeQuorumResponsePartitionData]
+	ReplicaState  codec.Slab[DescribeQuorumResponseReplicaState]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *DescribeQuorumResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	if version >= 2 {
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	}
@@ -386,7 +390,7 @@ func (m *DescribeQuorumResponse) encode(e *codec.Encoder, b []byte, version int1
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeQuorumResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeQuorumResponseSlabs) int {
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
@@ -396,13 +400,7 @@ func (m *DescribeQuorumResponse) decode(d *codec.Decoder, b []byte, i int, versi
 		m.ErrorMessage = kwire.StringOf("")
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[DescribeQuorumResponseTopicData](n, &slabs.describeQuorumResponsePartitionDataList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 3, &m.Topics, &slabs.PartitionData, "Topics")
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 			return d.InElement(i, "Topics", j)
@@ -410,20 +408,12 @@ func (m *DescribeQuorumResponse) decode(d *codec.Decoder, b []byte, i int, versi
 	}
 
 	if version >= 2 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Nodes") // checks that the input has 6+ bytes per element
-		if n > cap(m.Nodes) || m.Nodes == nil {
-			m.Nodes = codec.MakeOuter[DescribeQuorumResponseNode](n, &slabs.describeQuorumResponseListenerList)
-		} else if n > len(m.Nodes) {
-			clear(m.Nodes[len(m.Nodes):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.Nodes = m.Nodes[:n]
+		i = codec.OuterArray(d, b, i, codec.Compact, 6, &m.Nodes, &slabs.Listener, "Nodes")
 		for j := range m.Nodes {
 			if i = m.Nodes[j].decode(d, b, i, version, slabs, len(m.Nodes)-j); i < 0 {
 				return d.InElement(i, "Nodes", j)
 			}
 		}
-	} else {
-		m.Nodes = nil
 	}
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
@@ -448,13 +438,7 @@ func (m *DescribeQuorumResponseTopicData) encode(e *codec.Encoder, b []byte, ver
 func (m *DescribeQuorumResponseTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeQuorumResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 25, "Partitions") // checks that the input has 25+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.describeQuorumResponsePartitionDataList.Make(n, remaining, (len(b)-i)/25)
-	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 25, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
@@ -467,19 +451,19 @@ func (m *DescribeQuorumResponseTopicData) decode(d *codec.Decoder, b []byte, i i
 
 func (m *DescribeQuorumResponsePartitionData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.PartitionIndex))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.PartitionIndex)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	if version >= 2 {
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 	}
 
 	b = codec.Extend(b, 16)
-	p = b[len(b)-16:]
-	binary.BigEndian.PutUint32(p, uint32(m.LeaderId))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderEpoch))
-	binary.BigEndian.PutUint64(p[8:], uint64(m.HighWatermark))
+	p = codec.LastRun(b, 16)
+	p.PutInt32(0, m.LeaderId)
+	p.PutInt32(4, m.LeaderEpoch)
+	p.PutInt64(8, m.HighWatermark)
 
 	b = codec.AppendCompactLen(b, len(m.CurrentVoters))
 	if e.Failed() {
@@ -505,9 +489,9 @@ func (m *DescribeQuorumResponsePartitionData) decode(d *codec.Decoder, b []byte,
 	if len(b)-i < 6 {
 		return d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2")
 	}
-	p := b[i : i+6]
-	m.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+	p := codec.RunAt(b, i, 6)
+	m.PartitionIndex = p.Int32(0)
+	m.ErrorCode = p.ErrorCode(4)
 	i += 6
 
 	if version >= 2 {
@@ -519,28 +503,20 @@ func (m *DescribeQuorumResponsePartitionData) decode(d *codec.Decoder, b []byte,
 	if i < 0 || len(b)-i < 16 {
 		return d.ShortRun(b, i, "LeaderId:4 LeaderEpoch:4 HighWatermark:8")
 	}
-	p = b[i : i+16]
-	m.LeaderId = int32(binary.BigEndian.Uint32(p))
-	m.LeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
-	m.HighWatermark = int64(binary.BigEndian.Uint64(p[8:]))
+	p = codec.RunAt(b, i, 16)
+	m.LeaderId = p.Int32(0)
+	m.LeaderEpoch = p.Int32(4)
+	m.HighWatermark = p.Int64(8)
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "CurrentVoters") // checks that the input has 13+ bytes per element
-	if n > cap(m.CurrentVoters) || m.CurrentVoters == nil {
-		m.CurrentVoters = slabs.describeQuorumResponseReplicaStateList.Make(n, 2*remaining, (len(b)-i)/13)
-	}
-	m.CurrentVoters = m.CurrentVoters[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 13, &m.CurrentVoters, &slabs.ReplicaState, 2*remaining, "CurrentVoters")
 	for j := range m.CurrentVoters {
 		if i = m.CurrentVoters[j].decode(d, b, i, version); i < 0 {
 			return d.InElement(i, "CurrentVoters", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 13, "Observers") // checks that the input has 13+ bytes per element
-	if n > cap(m.Observers) || m.Observers == nil {
-		m.Observers = slabs.describeQuorumResponseReplicaStateList.Make(n, 2*remaining, (len(b)-i)/13)
-	}
-	m.Observers = m.Observers[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 13, &m.Observers, &slabs.ReplicaState, 2*remaining, "Observers")
 	for j := range m.Observers {
 		if i = m.Observers[j].decode(d, b, i, version); i < 0 {
 			return d.InElement(i, "Observers", j)
@@ -551,14 +527,14 @@ func (m *DescribeQuorumResponsePartitionData) decode(d *codec.Decoder, b []byte,
 }
 
 func (m *DescribeQuorumResponseNode) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
+	b = codec.AppendInt32(b, m.NodeId)
 
 	b = codec.AppendCompactLen(b, len(m.Listeners))
 	for j, list := 0, m.Listeners; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
-		b = binary.BigEndian.AppendUint16(b, elem.Port)
+		b = codec.AppendUint16(b, elem.Port)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Listeners", j)
@@ -572,14 +548,10 @@ func (m *DescribeQuorumResponseNode) decode(d *codec.Decoder, b []byte, i int, v
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "NodeId:4")
 	}
-	m.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
+	m.NodeId = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Listeners") // checks that the input has 5+ bytes per element
-	if n > cap(m.Listeners) || m.Listeners == nil {
-		m.Listeners = slabs.describeQuorumResponseListenerList.Make(n, remaining, (len(b)-i)/5)
-	}
-	m.Listeners = m.Listeners[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 5, &m.Listeners, &slabs.Listener, remaining, "Listeners")
 	for j, list := 0, m.Listeners; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
@@ -588,10 +560,10 @@ func (m *DescribeQuorumResponseNode) decode(d *codec.Decoder, b []byte, i int, v
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "Port:2"), "Listeners", j)
 		}
-		elem.Port = binary.BigEndian.Uint16(b[i:])
+		elem.Port = codec.RunAt(b, i, 2).Uint16(0)
 		i += 2
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Listeners", j)
@@ -602,19 +574,19 @@ func (m *DescribeQuorumResponseNode) decode(d *codec.Decoder, b []byte, i int, v
 }
 
 func (m *DescribeQuorumResponseReplicaState) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ReplicaId))
+	b = codec.AppendInt32(b, m.ReplicaId)
 	if version >= 2 {
-		b = append(b, m.ReplicaDirectoryId[:]...)
+		b = codec.AppendUUID(b, m.ReplicaDirectoryId)
 	} else if m.ReplicaDirectoryId != (kwire.UUID{}) {
 		return e.NotInVersion("ReplicaDirectoryId")
 	}
-	b = binary.BigEndian.AppendUint64(b, uint64(m.LogEndOffset))
+	b = codec.AppendInt64(b, m.LogEndOffset)
 
 	if version >= 1 {
 		b = codec.Extend(b, 16)
-		p := b[len(b)-16:]
-		binary.BigEndian.PutUint64(p, uint64(m.LastFetchTimestamp))
-		binary.BigEndian.PutUint64(p[8:], uint64(m.LastCaughtUpTimestamp))
+		p := codec.LastRun(b, 16)
+		p.PutInt64(0, m.LastFetchTimestamp)
+		p.PutInt64(8, m.LastCaughtUpTimestamp)
 	}
 
 	return e.UnknownTags(b, m.UnknownTags)
@@ -624,32 +596,30 @@ func (m *DescribeQuorumResponseReplicaState) decode(d *codec.Decoder, b []byte, 
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "ReplicaId:4")
 	}
-	m.ReplicaId = int32(binary.BigEndian.Uint32(b[i:]))
+	m.ReplicaId = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	if version >= 2 {
 		if len(b)-i < 16 {
 			return d.ShortRun(b, i, "ReplicaDirectoryId:16")
 		}
-		m.ReplicaDirectoryId = kwire.UUID(b[i:])
+		m.ReplicaDirectoryId = codec.RunAt(b, i, 16).UUID(0)
 		i += 16
-	} else {
-		m.ReplicaDirectoryId = kwire.UUID{}
 	}
 
 	if len(b)-i < 8 {
 		return d.ShortRun(b, i, "LogEndOffset:8")
 	}
-	m.LogEndOffset = int64(binary.BigEndian.Uint64(b[i:]))
+	m.LogEndOffset = codec.RunAt(b, i, 8).Int64(0)
 	i += 8
 
 	if version >= 1 {
 		if len(b)-i < 16 {
 			return d.ShortRun(b, i, "LastFetchTimestamp:8 LastCaughtUpTimestamp:8")
 		}
-		p := b[i : i+16]
-		m.LastFetchTimestamp = int64(binary.BigEndian.Uint64(p))
-		m.LastCaughtUpTimestamp = int64(binary.BigEndian.Uint64(p[8:]))
+		p := codec.RunAt(b, i, 16)
+		m.LastFetchTimestamp = p.Int64(0)
+		m.LastCaughtUpTimestamp = p.Int64(8)
 		i += 16
 	} else {
 		m.LastFetchTimestamp = -1

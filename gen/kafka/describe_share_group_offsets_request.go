@@ -112,18 +112,24 @@ func (m *DescribeShareGroupOffsetsRequest) EncodedSize(version int16) (int, erro
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DescribeShareGroupOffsetsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeShareGroupOffsetsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DescribeShareGroupOffsetsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&describeShareGroupOffsetsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs describeShareGroupOffsetsRequestSlabs
+	*m = DescribeShareGroupOffsetsRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeShareGroupOffsetsRequestInfo, version)
 }
@@ -160,8 +166,8 @@ func (m *DescribeShareGroupOffsetsRequestTopic) SetDefaults() {
 // describeShareGroupOffsetsRequestSlabs batches the allocations of nested
 // slices. See [codec.Slab].
 type describeShareGroupOffsetsRequestSlabs struct {
-	describeShareGroupOffsetsRequestTopicList codec.Slab[DescribeShareGroupOffsetsRequestTopic]
-	int32s                                    codec.Slab[int32]
+	Topic  codec.Slab[DescribeShareGroupOffsetsRequestTopic]
+	int32s codec.Slab[int32]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -176,16 +182,10 @@ func (m *DescribeShareGroupOffsetsRequest) encode(e *codec.Encoder, b []byte, ve
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeShareGroupOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeShareGroupOffsetsRequestSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Groups") // checks that the input has 3+ bytes per element
-	if n > cap(m.Groups) || m.Groups == nil {
-		m.Groups = codec.MakeOuter[DescribeShareGroupOffsetsRequestGroup](n, &slabs.describeShareGroupOffsetsRequestTopicList)
-	} else if n > len(m.Groups) {
-		clear(m.Groups[len(m.Groups):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Groups = m.Groups[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 3, &m.Groups, &slabs.Topic, "Groups")
 	for j := range m.Groups {
 		if i = m.Groups[j].decode(d, b, i, version, slabs, len(m.Groups)-j); i < 0 {
 			return d.InElement(i, "Groups", j)
@@ -218,23 +218,13 @@ func (m *DescribeShareGroupOffsetsRequestGroup) encode(e *codec.Encoder, b []byt
 func (m *DescribeShareGroupOffsetsRequestGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeShareGroupOffsetsRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "Topics") // checks that the input has 3+ bytes per element
-	if n < 0 {
-		m.Topics = nil
-	} else {
-		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = slabs.describeShareGroupOffsetsRequestTopicList.Make(n, remaining, (len(b)-i)/3)
-		} else if n > len(m.Topics) {
-			clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.Topics = m.Topics[:n]
-	}
+	i = codec.InnerArray(d, b, i, codec.Compact|codec.Nullable, 3, &m.Topics, &slabs.Topic, remaining, "Topics")
 	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j, list := 0, m.Topics; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.TopicName, "TopicName")
 		i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, topicsLeft-j, "Partitions")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Topics", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -169,18 +167,24 @@ func (m *DescribeShareGroupOffsetsResponse) EncodedSize(version int16) (int, err
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DescribeShareGroupOffsetsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeShareGroupOffsetsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DescribeShareGroupOffsetsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&describeShareGroupOffsetsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs describeShareGroupOffsetsResponseSlabs
+	*m = DescribeShareGroupOffsetsResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeShareGroupOffsetsResponseInfo, version)
 }
@@ -228,13 +232,13 @@ func (m *DescribeShareGroupOffsetsResponsePartition) SetDefaults() {
 // describeShareGroupOffsetsResponseSlabs batches the allocations of nested
 // slices. See [codec.Slab].
 type describeShareGroupOffsetsResponseSlabs struct {
-	describeShareGroupOffsetsResponsePartitionList codec.Slab[DescribeShareGroupOffsetsResponsePartition]
-	describeShareGroupOffsetsResponseTopicList     codec.Slab[DescribeShareGroupOffsetsResponseTopic]
+	Partition codec.Slab[DescribeShareGroupOffsetsResponsePartition]
+	Topic     codec.Slab[DescribeShareGroupOffsetsResponseTopic]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *DescribeShareGroupOffsetsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	b = codec.AppendCompactLen(b, len(m.Groups))
 	for j := range m.Groups {
@@ -246,18 +250,12 @@ func (m *DescribeShareGroupOffsetsResponse) encode(e *codec.Encoder, b []byte, v
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeShareGroupOffsetsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeShareGroupOffsetsResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Groups") // checks that the input has 6+ bytes per element
-	if n > cap(m.Groups) || m.Groups == nil {
-		m.Groups = codec.MakeOuter[DescribeShareGroupOffsetsResponseGroup](n, &slabs.describeShareGroupOffsetsResponseTopicList)
-	} else if n > len(m.Groups) {
-		clear(m.Groups[len(m.Groups):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Groups = m.Groups[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 6, &m.Groups, &slabs.Topic, "Groups")
 	for j := range m.Groups {
 		if i = m.Groups[j].decode(d, b, i, version, slabs, len(m.Groups)-j); i < 0 {
 			return d.InElement(i, "Groups", j)
@@ -280,7 +278,7 @@ func (m *DescribeShareGroupOffsetsResponseGroup) encode(e *codec.Encoder, b []by
 		}
 	}
 
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	return e.UnknownTags(b, m.UnknownTags)
 }
@@ -288,13 +286,7 @@ func (m *DescribeShareGroupOffsetsResponseGroup) encode(e *codec.Encoder, b []by
 func (m *DescribeShareGroupOffsetsResponseGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeShareGroupOffsetsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "Topics") // checks that the input has 19+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.describeShareGroupOffsetsResponseTopicList.Make(n, remaining, (len(b)-i)/19)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 19, &m.Topics, &slabs.Topic, remaining, "Topics")
 	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, topicsLeft-j); i < 0 {
@@ -305,7 +297,7 @@ func (m *DescribeShareGroupOffsetsResponseGroup) decode(d *codec.Decoder, b []by
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
@@ -314,7 +306,7 @@ func (m *DescribeShareGroupOffsetsResponseGroup) decode(d *codec.Decoder, b []by
 
 func (m *DescribeShareGroupOffsetsResponseTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
@@ -323,15 +315,15 @@ func (m *DescribeShareGroupOffsetsResponseTopic) encode(e *codec.Encoder, b []by
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 16)
-		p := b[len(b)-16:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint64(p[4:], uint64(elem.StartOffset))
-		binary.BigEndian.PutUint32(p[12:], uint32(elem.LeaderEpoch))
+		p := codec.LastRun(b, 16)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutInt64(4, elem.StartOffset)
+		p.PutInt32(12, elem.LeaderEpoch)
 
 		if version >= 1 {
-			b = binary.BigEndian.AppendUint64(b, uint64(elem.Lag))
+			b = codec.AppendInt64(b, elem.Lag)
 		}
-		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+		b = codec.AppendErrorCode(b, elem.ErrorCode)
 		b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -348,30 +340,26 @@ func (m *DescribeShareGroupOffsetsResponseTopic) decode(d *codec.Decoder, b []by
 	if i < 0 || len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
-	m.TopicId = kwire.UUID(b[i:])
+	m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions") // checks that the input has 20+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.describeShareGroupOffsetsResponsePartitionList.Make(n, remaining, (len(b)-i)/20)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 20, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 StartOffset:8 LeaderEpoch:4"), "Partitions", j)
 		}
-		p := b[i : i+16]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.StartOffset = int64(binary.BigEndian.Uint64(p[4:]))
-		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[12:]))
+		p := codec.RunAt(b, i, 16)
+		elem.PartitionIndex = p.Int32(0)
+		elem.StartOffset = p.Int64(4)
+		elem.LeaderEpoch = p.Int32(12)
 		i += 16
 
 		if version >= 1 {
 			if len(b)-i < 8 {
 				return d.InElement(d.ShortRun(b, i, "Lag:8"), "Partitions", j)
 			}
-			elem.Lag = int64(binary.BigEndian.Uint64(b[i:]))
+			elem.Lag = codec.RunAt(b, i, 8).Int64(0)
 			i += 8
 		} else {
 			elem.Lag = -1
@@ -380,11 +368,11 @@ func (m *DescribeShareGroupOffsetsResponseTopic) decode(d *codec.Decoder, b []by
 		if len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Partitions", j)
 		}
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+		elem.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 		i += 2
 
 		i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -131,17 +129,23 @@ func (m *DescribeTopicPartitionsRequest) EncodedSize(version int16) (int, error)
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DescribeTopicPartitionsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeTopicPartitionsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DescribeTopicPartitionsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&describeTopicPartitionsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = DescribeTopicPartitionsRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &describeTopicPartitionsRequestInfo, version)
 }
@@ -181,7 +185,7 @@ func (m *DescribeTopicPartitionsRequest) encode(e *codec.Encoder, b []byte, vers
 		}
 	}
 
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ResponsePartitionLimit))
+	b = codec.AppendInt32(b, m.ResponsePartitionLimit)
 	if m.Cursor == nil {
 		b = append(b, 0xff) // null
 	} else if b = append(b, 1); !e.Failed() { // 1 means not null
@@ -190,19 +194,15 @@ func (m *DescribeTopicPartitionsRequest) encode(e *codec.Encoder, b []byte, vers
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeTopicPartitionsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	var present bool
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 2, "Topics") // checks that the input has 2+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = make([]DescribeTopicPartitionsRequestTopicRequest, n)
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.Array(d, b, i, codec.Compact, 2, &m.Topics, "Topics")
 	for j, list := 0, m.Topics; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Topics", j)
@@ -210,12 +210,8 @@ func (m *DescribeTopicPartitionsRequest) decode(d *codec.Decoder, b []byte, i in
 	}
 
 	m.ResponsePartitionLimit, i = d.Int32(b, i, "ResponsePartitionLimit")
-	if present, i = d.Present(b, i, "Cursor"); !present {
-		m.Cursor = nil
-	} else {
-		if m.Cursor == nil {
-			m.Cursor = new(DescribeTopicPartitionsRequestCursor)
-		}
+	if present, i = d.Present(b, i, "Cursor"); present {
+		m.Cursor = codec.NewAlone[DescribeTopicPartitionsRequestCursor](d)
 		i = d.InField(m.Cursor.decode(d, b, i, version), "Cursor")
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
@@ -223,7 +219,7 @@ func (m *DescribeTopicPartitionsRequest) decode(d *codec.Decoder, b []byte, i in
 
 func (m *DescribeTopicPartitionsRequestCursor) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.String(b, codec.Compact, m.TopicName, "TopicName")
-	b = binary.BigEndian.AppendUint32(b, uint32(m.PartitionIndex))
+	b = codec.AppendInt32(b, m.PartitionIndex)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

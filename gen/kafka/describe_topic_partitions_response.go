@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -218,18 +216,24 @@ func (m *DescribeTopicPartitionsResponse) EncodedSize(version int16) (int, error
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DescribeTopicPartitionsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeTopicPartitionsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DescribeTopicPartitionsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&describeTopicPartitionsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs describeTopicPartitionsResponseSlabs
+	*m = DescribeTopicPartitionsResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeTopicPartitionsResponseInfo, version)
 }
@@ -280,13 +284,13 @@ func (m *DescribeTopicPartitionsResponseCursor) SetDefaults() {
 // describeTopicPartitionsResponseSlabs batches the allocations of nested
 // slices. See [codec.Slab].
 type describeTopicPartitionsResponseSlabs struct {
-	describeTopicPartitionsResponsePartitionList codec.Slab[DescribeTopicPartitionsResponsePartition]
-	int32s                                       codec.Slab[int32]
+	Partition codec.Slab[DescribeTopicPartitionsResponsePartition]
+	int32s    codec.Slab[int32]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *DescribeTopicPartitionsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -303,44 +307,34 @@ func (m *DescribeTopicPartitionsResponse) encode(e *codec.Encoder, b []byte, ver
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeTopicPartitionsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeTopicPartitionsResponseSlabs) int {
 	var present bool
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 26, "Topics") // checks that the input has 26+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[DescribeTopicPartitionsResponseTopic](n, &slabs.describeTopicPartitionsResponsePartitionList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 26, &m.Topics, &slabs.Partition, "Topics")
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
 
-	if present, i = d.Present(b, i, "NextCursor"); !present {
-		m.NextCursor = nil
-	} else {
-		if m.NextCursor == nil {
-			m.NextCursor = new(DescribeTopicPartitionsResponseCursor)
-		}
+	if present, i = d.Present(b, i, "NextCursor"); present {
+		m.NextCursor = codec.NewAlone[DescribeTopicPartitionsResponseCursor](d)
 		i = d.InField(m.NextCursor.decode(d, b, i, version), "NextCursor")
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *DescribeTopicPartitionsResponseTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Name), "Name"), m.Name)
 
 	b = codec.Extend(b, 17)
-	p := b[len(b)-17:]
-	copy(p, m.TopicId[:])
-	p[16] = codec.BoolByte(m.IsInternal)
+	p := codec.LastRun(b, 17)
+	p.PutUUID(0, m.TopicId)
+	p.PutBool(16, m.IsInternal)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
@@ -349,11 +343,11 @@ func (m *DescribeTopicPartitionsResponseTopic) encode(e *codec.Encoder, b []byte
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 14)
-		p := b[len(b)-14:]
-		binary.BigEndian.PutUint16(p, uint16(elem.ErrorCode))
-		binary.BigEndian.PutUint32(p[2:], uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderId))
-		binary.BigEndian.PutUint32(p[10:], uint32(elem.LeaderEpoch))
+		p := codec.LastRun(b, 14)
+		p.PutErrorCode(0, elem.ErrorCode)
+		p.PutInt32(2, elem.PartitionIndex)
+		p.PutInt32(6, elem.LeaderId)
+		p.PutInt32(10, elem.LeaderEpoch)
 
 		b = codec.AppendCompactInt32s(b, elem.ReplicaNodes)
 		b = codec.AppendCompactInt32s(b, elem.IsrNodes)
@@ -367,7 +361,7 @@ func (m *DescribeTopicPartitionsResponseTopic) encode(e *codec.Encoder, b []byte
 		}
 	}
 
-	b = binary.BigEndian.AppendUint32(b, uint32(m.TopicAuthorizedOperations))
+	b = codec.AppendInt32(b, m.TopicAuthorizedOperations)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -375,7 +369,7 @@ func (m *DescribeTopicPartitionsResponseTopic) decode(d *codec.Decoder, b []byte
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
 	i = d.CompactNullString(b, i, &m.Name, "Name")
@@ -383,29 +377,23 @@ func (m *DescribeTopicPartitionsResponseTopic) decode(d *codec.Decoder, b []byte
 	if i < 0 || len(b)-i < 17 {
 		return d.ShortRun(b, i, "TopicId:16 IsInternal:1")
 	}
-	p := b[i : i+17]
-	m.TopicId = kwire.UUID(p)
-	m.IsInternal = p[16] != 0
+	p := codec.RunAt(b, i, 17)
+	m.TopicId = p.UUID(0)
+	m.IsInternal = p.Bool(16)
 	i += 17
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions") // checks that the input has 20+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.describeTopicPartitionsResponsePartitionList.Make(n, remaining, (len(b)-i)/20)
-	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 20, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 14 {
 			return d.InElement(d.ShortRun(b, i, "ErrorCode:2 PartitionIndex:4 LeaderId:4 LeaderEpoch:4"), "Partitions", j)
 		}
-		p := b[i : i+14]
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p))
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p[2:]))
-		elem.LeaderId = int32(binary.BigEndian.Uint32(p[6:]))
-		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[10:]))
+		p := codec.RunAt(b, i, 14)
+		elem.ErrorCode = p.ErrorCode(0)
+		elem.PartitionIndex = p.Int32(2)
+		elem.LeaderId = p.Int32(6)
+		elem.LeaderEpoch = p.Int32(10)
 		i += 14
 
 		i = d.CompactInt32s(b, i, &elem.ReplicaNodes, &slabs.int32s, 5*(partitionsLeft-j), "ReplicaNodes")
@@ -413,7 +401,7 @@ func (m *DescribeTopicPartitionsResponseTopic) decode(d *codec.Decoder, b []byte
 		i = codec.Ints(d, b, i, codec.Compact|codec.Nullable, &elem.EligibleLeaderReplicas, &slabs.int32s, 5*(partitionsLeft-j), "EligibleLeaderReplicas")
 		i = codec.Ints(d, b, i, codec.Compact|codec.Nullable, &elem.LastKnownElr, &slabs.int32s, 5*(partitionsLeft-j), "LastKnownElr")
 		i = d.CompactInt32s(b, i, &elem.OfflineReplicas, &slabs.int32s, 5*(partitionsLeft-j), "OfflineReplicas")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
@@ -423,7 +411,7 @@ func (m *DescribeTopicPartitionsResponseTopic) decode(d *codec.Decoder, b []byte
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "TopicAuthorizedOperations:4")
 	}
-	m.TopicAuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
+	m.TopicAuthorizedOperations = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
@@ -431,7 +419,7 @@ func (m *DescribeTopicPartitionsResponseTopic) decode(d *codec.Decoder, b []byte
 
 func (m *DescribeTopicPartitionsResponseCursor) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.String(b, codec.Compact, m.TopicName, "TopicName")
-	b = binary.BigEndian.AppendUint32(b, uint32(m.PartitionIndex))
+	b = codec.AppendInt32(b, m.PartitionIndex)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -135,18 +133,24 @@ func (m *DescribeTransactionsResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DescribeTransactionsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeTransactionsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DescribeTransactionsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&describeTransactionsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs describeTransactionsResponseSlabs
+	*m = DescribeTransactionsResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeTransactionsResponseInfo, version)
 }
@@ -188,13 +192,13 @@ func (m *DescribeTransactionsResponseTopicData) SetDefaults() {
 // describeTransactionsResponseSlabs batches the allocations of nested slices.
 // See [codec.Slab].
 type describeTransactionsResponseSlabs struct {
-	describeTransactionsResponseTopicDataList codec.Slab[DescribeTransactionsResponseTopicData]
-	int32s                                    codec.Slab[int32]
+	TopicData codec.Slab[DescribeTransactionsResponseTopicData]
+	int32s    codec.Slab[int32]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *DescribeTransactionsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	b = codec.AppendCompactLen(b, len(m.TransactionStates))
 	for j := range m.TransactionStates {
@@ -206,18 +210,12 @@ func (m *DescribeTransactionsResponse) encode(e *codec.Encoder, b []byte, versio
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeTransactionsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeTransactionsResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 28, "TransactionStates") // checks that the input has 28+ bytes per element
-	if n > cap(m.TransactionStates) || m.TransactionStates == nil {
-		m.TransactionStates = codec.MakeOuter[DescribeTransactionsResponseTransactionState](n, &slabs.describeTransactionsResponseTopicDataList)
-	} else if n > len(m.TransactionStates) {
-		clear(m.TransactionStates[len(m.TransactionStates):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.TransactionStates = m.TransactionStates[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 28, &m.TransactionStates, &slabs.TopicData, "TransactionStates")
 	for j := range m.TransactionStates {
 		if i = m.TransactionStates[j].decode(d, b, i, version, slabs, len(m.TransactionStates)-j); i < 0 {
 			return d.InElement(i, "TransactionStates", j)
@@ -228,16 +226,16 @@ func (m *DescribeTransactionsResponse) decode(d *codec.Decoder, b []byte, i int,
 }
 
 func (m *DescribeTransactionsResponseTransactionState) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	b = append(e.CompactStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
 	b = append(e.CompactStringLen(b, len(m.TransactionState), "TransactionState"), m.TransactionState...)
 
 	b = codec.Extend(b, 22)
-	p := b[len(b)-22:]
-	binary.BigEndian.PutUint32(p, uint32(m.TransactionTimeoutMs))
-	binary.BigEndian.PutUint64(p[4:], uint64(m.TransactionStartTimeMs))
-	binary.BigEndian.PutUint64(p[12:], uint64(m.ProducerId))
-	binary.BigEndian.PutUint16(p[20:], uint16(m.ProducerEpoch))
+	p := codec.LastRun(b, 22)
+	p.PutInt32(0, m.TransactionTimeoutMs)
+	p.PutInt64(4, m.TransactionStartTimeMs)
+	p.PutInt64(12, m.ProducerId)
+	p.PutInt16(20, m.ProducerEpoch)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
@@ -260,7 +258,7 @@ func (m *DescribeTransactionsResponseTransactionState) decode(d *codec.Decoder, 
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
 	i = d.CompactString(b, i, &m.TransactionalId, "TransactionalId")
@@ -269,26 +267,20 @@ func (m *DescribeTransactionsResponseTransactionState) decode(d *codec.Decoder, 
 	if i < 0 || len(b)-i < 22 {
 		return d.ShortRun(b, i, "TransactionTimeoutMs:4 TransactionStartTimeMs:8 ProducerId:8 ProducerEpoch:2")
 	}
-	p := b[i : i+22]
-	m.TransactionTimeoutMs = int32(binary.BigEndian.Uint32(p))
-	m.TransactionStartTimeMs = int64(binary.BigEndian.Uint64(p[4:]))
-	m.ProducerId = int64(binary.BigEndian.Uint64(p[12:]))
-	m.ProducerEpoch = int16(binary.BigEndian.Uint16(p[20:]))
+	p := codec.RunAt(b, i, 22)
+	m.TransactionTimeoutMs = p.Int32(0)
+	m.TransactionStartTimeMs = p.Int64(4)
+	m.ProducerId = p.Int64(12)
+	m.ProducerEpoch = p.Int16(20)
 	i += 22
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.describeTransactionsResponseTopicDataList.Make(n, remaining, (len(b)-i)/3)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.Topics, &slabs.TopicData, remaining, "Topics")
 	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j, list := 0, m.Topics; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Topic, "Topic")
 		i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, topicsLeft-j, "Partitions")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Topics", j)

@@ -96,17 +96,23 @@ func (m *DescribeUserScramCredentialsRequest) EncodedSize(version int16) (int, e
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DescribeUserScramCredentialsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeUserScramCredentialsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DescribeUserScramCredentialsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&describeUserScramCredentialsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = DescribeUserScramCredentialsRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &describeUserScramCredentialsRequestInfo, version)
 }
@@ -138,23 +144,15 @@ func (m *DescribeUserScramCredentialsRequest) encode(e *codec.Encoder, b []byte,
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeUserScramCredentialsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 2, "Users") // checks that the input has 2+ bytes per element
-	d.ExpectTopics(n)
-	if n < 0 {
-		m.Users = nil
-	} else {
-		if n > cap(m.Users) || m.Users == nil {
-			m.Users = make([]DescribeUserScramCredentialsRequestUserName, n)
-		}
-		m.Users = m.Users[:n]
-	}
+	i = codec.Array(d, b, i, codec.Compact|codec.Nullable, 2, &m.Users, "Users")
+	d.ExpectTopics(len(m.Users))
 	for j, list := 0, m.Users; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Users", j)

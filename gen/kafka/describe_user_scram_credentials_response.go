@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -140,18 +138,24 @@ func (m *DescribeUserScramCredentialsResponse) EncodedSize(version int16) (int, 
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DescribeUserScramCredentialsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DescribeUserScramCredentialsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DescribeUserScramCredentialsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&describeUserScramCredentialsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs describeUserScramCredentialsResponseSlabs
+	*m = DescribeUserScramCredentialsResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &describeUserScramCredentialsResponseInfo, version)
 }
@@ -187,15 +191,15 @@ func (m *DescribeUserScramCredentialsResponseCredentialInfo) SetDefaults() {
 // describeUserScramCredentialsResponseSlabs batches the allocations of nested
 // slices. See [codec.Slab].
 type describeUserScramCredentialsResponseSlabs struct {
-	describeUserScramCredentialsResponseCredentialInfoList codec.Slab[DescribeUserScramCredentialsResponseCredentialInfo]
+	CredentialInfo codec.Slab[DescribeUserScramCredentialsResponseCredentialInfo]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *DescribeUserScramCredentialsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 
@@ -212,20 +216,14 @@ func (m *DescribeUserScramCredentialsResponse) encode(e *codec.Encoder, b []byte
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DescribeUserScramCredentialsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeUserScramCredentialsResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Results") // checks that the input has 6+ bytes per element
-	if n > cap(m.Results) || m.Results == nil {
-		m.Results = codec.MakeOuter[DescribeUserScramCredentialsResponseResult](n, &slabs.describeUserScramCredentialsResponseCredentialInfoList)
-	} else if n > len(m.Results) {
-		clear(m.Results[len(m.Results):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Results = m.Results[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 6, &m.Results, &slabs.CredentialInfo, "Results")
 	for j := range m.Results {
 		if i = m.Results[j].decode(d, b, i, version, slabs, len(m.Results)-j); i < 0 {
 			return d.InElement(i, "Results", j)
@@ -237,7 +235,7 @@ func (m *DescribeUserScramCredentialsResponse) decode(d *codec.Decoder, b []byte
 
 func (m *DescribeUserScramCredentialsResponseResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.User), "User"), m.User...)
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 
 	b = codec.AppendCompactLen(b, len(m.CredentialInfos))
@@ -247,9 +245,9 @@ func (m *DescribeUserScramCredentialsResponseResult) encode(e *codec.Encoder, b 
 	for j, list := 0, m.CredentialInfos; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 5)
-		p := b[len(b)-5:]
-		p[0] = byte(elem.Mechanism)
-		binary.BigEndian.PutUint32(p[1:], uint32(elem.Iterations))
+		p := codec.LastRun(b, 5)
+		p.PutInt8(0, elem.Mechanism)
+		p.PutInt32(1, elem.Iterations)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -267,27 +265,23 @@ func (m *DescribeUserScramCredentialsResponseResult) decode(d *codec.Decoder, b 
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "CredentialInfos") // checks that the input has 6+ bytes per element
-	if n > cap(m.CredentialInfos) || m.CredentialInfos == nil {
-		m.CredentialInfos = slabs.describeUserScramCredentialsResponseCredentialInfoList.Make(n, remaining, (len(b)-i)/6)
-	}
-	m.CredentialInfos = m.CredentialInfos[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 6, &m.CredentialInfos, &slabs.CredentialInfo, remaining, "CredentialInfos")
 	for j, list := 0, m.CredentialInfos; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 5 {
 			return d.InElement(d.ShortRun(b, i, "Mechanism:1 Iterations:4"), "CredentialInfos", j)
 		}
-		p := b[i : i+5]
-		elem.Mechanism = int8(p[0])
-		elem.Iterations = int32(binary.BigEndian.Uint32(p[1:]))
+		p := codec.RunAt(b, i, 5)
+		elem.Mechanism = p.Int8(0)
+		elem.Iterations = p.Int32(1)
 		i += 5
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "CredentialInfos", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -137,18 +135,24 @@ func (m *ElectLeadersRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ElectLeadersRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ElectLeadersRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ElectLeadersRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&electLeadersRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs electLeadersRequestSlabs
+	*m = ElectLeadersRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &electLeadersRequestInfo, version)
 }
@@ -172,7 +176,7 @@ type electLeadersRequestSlabs struct {
 func (m *ElectLeadersRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 1 { // not flexible
 		if version >= 1 {
-			b = append(b, byte(m.ElectionType))
+			b = codec.AppendInt8(b, m.ElectionType)
 		} else if m.ElectionType != 0 {
 			return e.NotInVersion("ElectionType")
 		}
@@ -190,7 +194,7 @@ func (m *ElectLeadersRequest) encode(e *codec.Encoder, b []byte, version int16) 
 			}
 		}
 
-		b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
+		b = codec.AppendInt32(b, m.TimeoutMs)
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
@@ -198,7 +202,7 @@ func (m *ElectLeadersRequest) encode(e *codec.Encoder, b []byte, version int16) 
 	}
 
 	// From here on, the version is flexible.
-	b = append(b, byte(m.ElectionType))
+	b = codec.AppendInt8(b, m.ElectionType)
 
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.TopicPartitions))
 	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
@@ -211,38 +215,25 @@ func (m *ElectLeadersRequest) encode(e *codec.Encoder, b []byte, version int16) 
 		}
 	}
 
-	b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
+	b = codec.AppendInt32(b, m.TimeoutMs)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ElectLeadersRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *electLeadersRequestSlabs) int {
 	form := codec.FormOf(version >= 2)
 	if version >= 1 {
 		m.ElectionType, i = d.Int8(b, i, "ElectionType")
-	} else {
-		m.ElectionType = 0
 	}
 
-	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "TopicPartitions") // checks that the input has 3+ bytes per element
-	d.ExpectTopics(n)
-	if n < 0 {
-		m.TopicPartitions = nil
-	} else {
-		if n > cap(m.TopicPartitions) || m.TopicPartitions == nil {
-			m.TopicPartitions = make([]ElectLeadersRequestTopicPartitions, n)
-		} else if n > len(m.TopicPartitions) {
-			clear(m.TopicPartitions[len(m.TopicPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.TopicPartitions = m.TopicPartitions[:n]
-	}
+	i = codec.Array(d, b, i, form|codec.Nullable, 3, &m.TopicPartitions, "TopicPartitions")
+	d.ExpectTopics(len(m.TopicPartitions))
 	if version <= 1 { // not flexible
 		for j, list := 0, m.TopicPartitions; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.Topic, "Topic")
 			i = d.ClassicInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.TopicPartitions)-j, "Partitions")
-			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "TopicPartitions", j)
 			}
@@ -252,7 +243,7 @@ func (m *ElectLeadersRequest) decode(d *codec.Decoder, b []byte, i int, version 
 			elem := &list[j]
 			i = d.CompactString(b, i, &elem.Topic, "Topic")
 			i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.TopicPartitions)-j, "Partitions")
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "TopicPartitions", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -122,18 +120,24 @@ func (m *ElectLeadersResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ElectLeadersResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ElectLeadersResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ElectLeadersResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&electLeadersResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs electLeadersResponseSlabs
+	*m = ElectLeadersResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &electLeadersResponseInfo, version)
 }
@@ -168,15 +172,15 @@ func (m *ElectLeadersResponsePartitionResult) SetDefaults() {
 // electLeadersResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type electLeadersResponseSlabs struct {
-	electLeadersResponsePartitionResultList codec.Slab[ElectLeadersResponsePartitionResult]
+	PartitionResult codec.Slab[ElectLeadersResponsePartitionResult]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *ElectLeadersResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 1 { // not flexible
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendInt32(b, m.ThrottleTimeMs)
 		if version >= 1 {
-			b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+			b = codec.AppendErrorCode(b, m.ErrorCode)
 		} else if m.ErrorCode != 0 {
 			return e.NotInVersion("ErrorCode")
 		}
@@ -196,9 +200,9 @@ func (m *ElectLeadersResponse) encode(e *codec.Encoder, b []byte, version int16)
 
 	// From here on, the version is flexible.
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = codec.AppendCompactLen(b, len(m.ReplicaElectionResults))
 	for j := range m.ReplicaElectionResults {
@@ -210,24 +214,16 @@ func (m *ElectLeadersResponse) encode(e *codec.Encoder, b []byte, version int16)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ElectLeadersResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *electLeadersResponseSlabs) int {
 	form := codec.FormOf(version >= 2)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	if version >= 1 {
 		m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-	} else {
-		m.ErrorCode = 0
 	}
 
-	n, i := d.ArrayLen(b, i, form, 3, "ReplicaElectionResults") // checks that the input has 3+ bytes per element
-	if n > cap(m.ReplicaElectionResults) || m.ReplicaElectionResults == nil {
-		m.ReplicaElectionResults = codec.MakeOuter[ElectLeadersResponseReplicaElectionResult](n, &slabs.electLeadersResponsePartitionResultList)
-	} else if n > len(m.ReplicaElectionResults) {
-		clear(m.ReplicaElectionResults[len(m.ReplicaElectionResults):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.ReplicaElectionResults = m.ReplicaElectionResults[:n]
+	i = codec.OuterArray(d, b, i, form, 3, &m.ReplicaElectionResults, &slabs.PartitionResult, "ReplicaElectionResults")
 	if version <= 1 { // not flexible
 		for j := range m.ReplicaElectionResults {
 			if i = m.ReplicaElectionResults[j].decodeClassic(d, b, i, version, slabs, len(m.ReplicaElectionResults)-j); i < 0 {
@@ -256,9 +252,9 @@ func (m *ElectLeadersResponseReplicaElectionResult) encodeClassic(e *codec.Encod
 	for j, list := 0, m.PartitionResult; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 6)
-		p := b[len(b)-6:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionId))
-		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+		p := codec.LastRun(b, 6)
+		p.PutInt32(0, elem.PartitionId)
+		p.PutErrorCode(4, elem.ErrorCode)
 
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 		if !elem.UnknownTags.IsEmpty() {
@@ -279,29 +275,23 @@ func (m *ElectLeadersResponseReplicaElectionResult) encodeClassic(e *codec.Encod
 func (m *ElectLeadersResponseReplicaElectionResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *electLeadersResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Topic, "Topic")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 8, "PartitionResult") // checks that the input has 8+ bytes per element
-	if n > cap(m.PartitionResult) || m.PartitionResult == nil {
-		m.PartitionResult = slabs.electLeadersResponsePartitionResultList.Make(n, remaining, (len(b)-i)/8)
-	}
-	m.PartitionResult = m.PartitionResult[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 8, &m.PartitionResult, &slabs.PartitionResult, remaining, "PartitionResult")
 	for j, list := 0, m.PartitionResult; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 6 {
 			return d.InElement(d.ShortRun(b, i, "PartitionId:4 ErrorCode:2"), "PartitionResult", j)
 		}
-		p := b[i : i+6]
-		elem.PartitionId = int32(binary.BigEndian.Uint32(p))
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+		p := codec.RunAt(b, i, 6)
+		elem.PartitionId = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
 		i += 6
 
 		i = d.ClassicNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
-		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "PartitionResult", j)
 		}
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -316,9 +306,9 @@ func (m *ElectLeadersResponseReplicaElectionResult) encodeFlexible(e *codec.Enco
 	for j, list := 0, m.PartitionResult; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 6)
-		p := b[len(b)-6:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionId))
-		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+		p := codec.LastRun(b, 6)
+		p.PutInt32(0, elem.PartitionId)
+		p.PutErrorCode(4, elem.ErrorCode)
 
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 		b = e.UnknownTags(b, elem.UnknownTags)
@@ -334,23 +324,19 @@ func (m *ElectLeadersResponseReplicaElectionResult) encodeFlexible(e *codec.Enco
 func (m *ElectLeadersResponseReplicaElectionResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *electLeadersResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Topic, "Topic")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "PartitionResult") // checks that the input has 8+ bytes per element
-	if n > cap(m.PartitionResult) || m.PartitionResult == nil {
-		m.PartitionResult = slabs.electLeadersResponsePartitionResultList.Make(n, remaining, (len(b)-i)/8)
-	}
-	m.PartitionResult = m.PartitionResult[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 8, &m.PartitionResult, &slabs.PartitionResult, remaining, "PartitionResult")
 	for j, list := 0, m.PartitionResult; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 6 {
 			return d.InElement(d.ShortRun(b, i, "PartitionId:4 ErrorCode:2"), "PartitionResult", j)
 		}
-		p := b[i : i+6]
-		elem.PartitionId = int32(binary.BigEndian.Uint32(p))
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+		p := codec.RunAt(b, i, 6)
+		elem.PartitionId = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
 		i += 6
 
 		i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "PartitionResult", j)

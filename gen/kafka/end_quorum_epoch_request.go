@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -198,18 +196,24 @@ func (m *EndQuorumEpochRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *EndQuorumEpochRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *EndQuorumEpochRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *EndQuorumEpochRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&endQuorumEpochRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs endQuorumEpochRequestSlabs
+	*m = EndQuorumEpochRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &endQuorumEpochRequestInfo, version)
 }
@@ -255,9 +259,9 @@ func (m *EndQuorumEpochRequestLeaderEndpoint) SetDefaults() {
 // endQuorumEpochRequestSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type endQuorumEpochRequestSlabs struct {
-	endQuorumEpochRequestPartitionDataList codec.Slab[EndQuorumEpochRequestPartitionData]
-	endQuorumEpochRequestReplicaInfoList   codec.Slab[EndQuorumEpochRequestReplicaInfo]
-	int32s                                 codec.Slab[int32]
+	PartitionData codec.Slab[EndQuorumEpochRequestPartitionData]
+	ReplicaInfo   codec.Slab[EndQuorumEpochRequestReplicaInfo]
+	int32s        codec.Slab[int32]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -299,7 +303,7 @@ func (m *EndQuorumEpochRequest) encode(e *codec.Encoder, b []byte, version int16
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
-		b = binary.BigEndian.AppendUint16(b, elem.Port)
+		b = codec.AppendUint16(b, elem.Port)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "LeaderEndpoints", j)
@@ -309,19 +313,13 @@ func (m *EndQuorumEpochRequest) encode(e *codec.Encoder, b []byte, version int16
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *EndQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochRequestSlabs) int {
 	form := codec.FormOf(version >= 1)
 	i = d.NullString(b, i, form, &m.ClusterId, "ClusterId")
 
-	n, i := d.ArrayLen(b, i, form, 3, "Topics") // checks that the input has 3+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[EndQuorumEpochRequestTopicData](n, &slabs.endQuorumEpochRequestPartitionDataList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, form, 3, &m.Topics, &slabs.PartitionData, "Topics")
 	if version == 0 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
@@ -337,11 +335,7 @@ func (m *EndQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, versio
 	}
 
 	if version >= 1 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "LeaderEndpoints") // checks that the input has 5+ bytes per element
-		if n > cap(m.LeaderEndpoints) || m.LeaderEndpoints == nil {
-			m.LeaderEndpoints = make([]EndQuorumEpochRequestLeaderEndpoint, n)
-		}
-		m.LeaderEndpoints = m.LeaderEndpoints[:n]
+		i = codec.Array(d, b, i, codec.Compact, 5, &m.LeaderEndpoints, "LeaderEndpoints")
 		for j, list := 0, m.LeaderEndpoints; j < len(list); j++ {
 			elem := &list[j]
 			i = d.CompactString(b, i, &elem.Name, "Name")
@@ -350,17 +344,15 @@ func (m *EndQuorumEpochRequest) decode(d *codec.Decoder, b []byte, i int, versio
 			if i < 0 || len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "Port:2"), "LeaderEndpoints", j)
 			}
-			elem.Port = binary.BigEndian.Uint16(b[i:])
+			elem.Port = codec.RunAt(b, i, 2).Uint16(0)
 			i += 2
 
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "LeaderEndpoints", j)
 			}
 		}
-	} else {
-		m.LeaderEndpoints = nil
 	}
 
 	return d.Tags(b, i, form, &m.UnknownTags)
@@ -390,13 +382,7 @@ func (m *EndQuorumEpochRequestTopicData) encodeClassic(e *codec.Encoder, b []byt
 func (m *EndQuorumEpochRequestTopicData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 16, "Partitions") // checks that the input has 16+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.endQuorumEpochRequestPartitionDataList.Make(n, remaining, (len(b)-i)/16)
-	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 16, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decodeClassic(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
@@ -404,7 +390,6 @@ func (m *EndQuorumEpochRequestTopicData) decodeClassic(d *codec.Decoder, b []byt
 		}
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -429,13 +414,7 @@ func (m *EndQuorumEpochRequestTopicData) encodeFlexible(e *codec.Encoder, b []by
 func (m *EndQuorumEpochRequestTopicData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 14, "Partitions") // checks that the input has 14+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.endQuorumEpochRequestPartitionDataList.Make(n, remaining, (len(b)-i)/14)
-	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 14, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decodeFlexible(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
@@ -449,10 +428,10 @@ func (m *EndQuorumEpochRequestTopicData) decodeFlexible(d *codec.Decoder, b []by
 // encodeClassic is for versions before 1.
 func (m *EndQuorumEpochRequestPartitionData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
-	p := b[len(b)-12:]
-	binary.BigEndian.PutUint32(p, uint32(m.PartitionIndex))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderId))
-	binary.BigEndian.PutUint32(p[8:], uint32(m.LeaderEpoch))
+	p := codec.LastRun(b, 12)
+	p.PutInt32(0, m.PartitionIndex)
+	p.PutInt32(4, m.LeaderId)
+	p.PutInt32(8, m.LeaderEpoch)
 
 	b = codec.AppendClassicInt32s(b, m.PreferredSuccessors)
 	if !m.UnknownTags.IsEmpty() {
@@ -466,33 +445,31 @@ func (m *EndQuorumEpochRequestPartitionData) decodeClassic(d *codec.Decoder, b [
 	if len(b)-i < 12 {
 		return d.ShortRun(b, i, "PartitionIndex:4 LeaderId:4 LeaderEpoch:4")
 	}
-	p := b[i : i+12]
-	m.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-	m.LeaderId = int32(binary.BigEndian.Uint32(p[4:]))
-	m.LeaderEpoch = int32(binary.BigEndian.Uint32(p[8:]))
+	p := codec.RunAt(b, i, 12)
+	m.PartitionIndex = p.Int32(0)
+	m.LeaderId = p.Int32(4)
+	m.LeaderEpoch = p.Int32(8)
 	i += 12
 
 	i = d.ClassicInt32s(b, i, &m.PreferredSuccessors, &slabs.int32s, remaining, "PreferredSuccessors")
-	m.PreferredCandidates = nil
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
 // encodeFlexible is for version 1 and later.
 func (m *EndQuorumEpochRequestPartitionData) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
-	p := b[len(b)-12:]
-	binary.BigEndian.PutUint32(p, uint32(m.PartitionIndex))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderId))
-	binary.BigEndian.PutUint32(p[8:], uint32(m.LeaderEpoch))
+	p := codec.LastRun(b, 12)
+	p.PutInt32(0, m.PartitionIndex)
+	p.PutInt32(4, m.LeaderId)
+	p.PutInt32(8, m.LeaderEpoch)
 
 	b = codec.AppendCompactLen(b, len(m.PreferredCandidates))
 	for j, list := 0, m.PreferredCandidates; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 20)
-		p := b[len(b)-20:]
-		binary.BigEndian.PutUint32(p, uint32(elem.CandidateId))
-		copy(p[4:], elem.CandidateDirectoryId[:])
+		p := codec.LastRun(b, 20)
+		p.PutInt32(0, elem.CandidateId)
+		p.PutUUID(4, elem.CandidateDirectoryId)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -509,30 +486,24 @@ func (m *EndQuorumEpochRequestPartitionData) decodeFlexible(d *codec.Decoder, b 
 	if len(b)-i < 12 {
 		return d.ShortRun(b, i, "PartitionIndex:4 LeaderId:4 LeaderEpoch:4")
 	}
-	p := b[i : i+12]
-	m.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-	m.LeaderId = int32(binary.BigEndian.Uint32(p[4:]))
-	m.LeaderEpoch = int32(binary.BigEndian.Uint32(p[8:]))
+	p := codec.RunAt(b, i, 12)
+	m.PartitionIndex = p.Int32(0)
+	m.LeaderId = p.Int32(4)
+	m.LeaderEpoch = p.Int32(8)
 	i += 12
 
-	m.PreferredSuccessors = nil
-
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "PreferredCandidates") // checks that the input has 21+ bytes per element
-	if n > cap(m.PreferredCandidates) || m.PreferredCandidates == nil {
-		m.PreferredCandidates = slabs.endQuorumEpochRequestReplicaInfoList.Make(n, remaining, (len(b)-i)/21)
-	}
-	m.PreferredCandidates = m.PreferredCandidates[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 21, &m.PreferredCandidates, &slabs.ReplicaInfo, remaining, "PreferredCandidates")
 	for j, list := 0, m.PreferredCandidates; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 20 {
 			return d.InElement(d.ShortRun(b, i, "CandidateId:4 CandidateDirectoryId:16"), "PreferredCandidates", j)
 		}
-		p := b[i : i+20]
-		elem.CandidateId = int32(binary.BigEndian.Uint32(p))
-		elem.CandidateDirectoryId = kwire.UUID(p[4:])
+		p := codec.RunAt(b, i, 20)
+		elem.CandidateId = p.Int32(0)
+		elem.CandidateDirectoryId = p.UUID(4)
 		i += 20
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "PreferredCandidates", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -156,18 +154,24 @@ func (m *EndQuorumEpochResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *EndQuorumEpochResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *EndQuorumEpochResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *EndQuorumEpochResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&endQuorumEpochResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs endQuorumEpochResponseSlabs
+	*m = EndQuorumEpochResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &endQuorumEpochResponseInfo, version)
 }
@@ -204,13 +208,13 @@ func (m *EndQuorumEpochResponseNodeEndpoint) SetDefaults() { *m = EndQuorumEpoch
 // endQuorumEpochResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type endQuorumEpochResponseSlabs struct {
-	endQuorumEpochResponsePartitionDataList codec.Slab[EndQuorumEpochResponsePartitionData]
+	PartitionData codec.Slab[EndQuorumEpochResponsePartitionData]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *EndQuorumEpochResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version == 0 { // not flexible
-		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendErrorCode(b, m.ErrorCode)
 
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
@@ -229,7 +233,7 @@ func (m *EndQuorumEpochResponse) encode(e *codec.Encoder, b []byte, version int1
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -270,19 +274,13 @@ func (m *EndQuorumEpochResponse) encodeTags(e *codec.Encoder, b []byte, version 
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *EndQuorumEpochResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochResponseSlabs) int {
 	form := codec.FormOf(version >= 1)
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
-	n, i := d.ArrayLen(b, i, form, 3, "Topics") // checks that the input has 3+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[EndQuorumEpochResponseTopicData](n, &slabs.endQuorumEpochResponsePartitionDataList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, form, 3, &m.Topics, &slabs.PartitionData, "Topics")
 	if version == 0 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
@@ -298,38 +296,25 @@ func (m *EndQuorumEpochResponse) decode(d *codec.Decoder, b []byte, i int, versi
 	}
 
 	if version == 0 {
-		m.NodeEndpoints = nil
-	}
-
-	if version == 0 {
-		m.UnknownTags = kwire.Tags{}
 		return i
 	}
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.NodeEndpoints = nil
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *EndQuorumEpochResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochResponseSlabs) int {
-	var found [1]bool
-	var n int
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
-			found[0], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 8, "NodeEndpoints") // checks that the input has 8+ bytes per element
-			d.ExpectTopics(n)
-			if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
-				m.NodeEndpoints = make([]EndQuorumEpochResponseNodeEndpoint, n)
-			}
-			m.NodeEndpoints = m.NodeEndpoints[:n]
+			i = t.Start
+			m.NodeEndpoints = nil
+			i = codec.Array(d, t.Bytes, i, codec.Compact, 8, &m.NodeEndpoints, "NodeEndpoints")
+			d.ExpectTopics(len(m.NodeEndpoints))
 			for j := range m.NodeEndpoints {
 				if i = m.NodeEndpoints[j].decode(d, t.Bytes, i, version); i < 0 {
 					return d.InElement(i, "NodeEndpoints", j)
@@ -339,10 +324,6 @@ func (m *EndQuorumEpochResponse) decodeTags(d *codec.Decoder, b []byte, i int, v
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
-	}
-
-	if !found[0] {
-		m.NodeEndpoints = nil
 	}
 	return t.End(d)
 }
@@ -358,11 +339,11 @@ func (m *EndQuorumEpochResponseTopicData) encodeClassic(e *codec.Encoder, b []by
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 14)
-		p := b[len(b)-14:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
-		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderId))
-		binary.BigEndian.PutUint32(p[10:], uint32(elem.LeaderEpoch))
+		p := codec.LastRun(b, 14)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutErrorCode(4, elem.ErrorCode)
+		p.PutInt32(6, elem.LeaderId)
+		p.PutInt32(10, elem.LeaderEpoch)
 
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
@@ -379,27 +360,20 @@ func (m *EndQuorumEpochResponseTopicData) encodeClassic(e *codec.Encoder, b []by
 func (m *EndQuorumEpochResponseTopicData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Partitions") // checks that the input has 14+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.endQuorumEpochResponsePartitionDataList.Make(n, remaining, (len(b)-i)/14)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 14, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 14 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2 LeaderId:4 LeaderEpoch:4"), "Partitions", j)
 		}
-		p := b[i : i+14]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
-		elem.LeaderId = int32(binary.BigEndian.Uint32(p[6:]))
-		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[10:]))
+		p := codec.RunAt(b, i, 14)
+		elem.PartitionIndex = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
+		elem.LeaderId = p.Int32(6)
+		elem.LeaderEpoch = p.Int32(10)
 		i += 14
-
-		codec.DropTags(&elem.UnknownTags)
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -414,11 +388,11 @@ func (m *EndQuorumEpochResponseTopicData) encodeFlexible(e *codec.Encoder, b []b
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 14)
-		p := b[len(b)-14:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
-		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderId))
-		binary.BigEndian.PutUint32(p[10:], uint32(elem.LeaderEpoch))
+		p := codec.LastRun(b, 14)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutErrorCode(4, elem.ErrorCode)
+		p.PutInt32(6, elem.LeaderId)
+		p.PutInt32(10, elem.LeaderEpoch)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -434,24 +408,20 @@ func (m *EndQuorumEpochResponseTopicData) encodeFlexible(e *codec.Encoder, b []b
 func (m *EndQuorumEpochResponseTopicData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 15, "Partitions") // checks that the input has 15+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.endQuorumEpochResponsePartitionDataList.Make(n, remaining, (len(b)-i)/15)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 15, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 14 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2 LeaderId:4 LeaderEpoch:4"), "Partitions", j)
 		}
-		p := b[i : i+14]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
-		elem.LeaderId = int32(binary.BigEndian.Uint32(p[6:]))
-		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[10:]))
+		p := codec.RunAt(b, i, 14)
+		elem.PartitionIndex = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
+		elem.LeaderId = p.Int32(6)
+		elem.LeaderEpoch = p.Int32(10)
 		i += 14
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
@@ -462,9 +432,9 @@ func (m *EndQuorumEpochResponseTopicData) decodeFlexible(d *codec.Decoder, b []b
 }
 
 func (m *EndQuorumEpochResponseNodeEndpoint) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
+	b = codec.AppendInt32(b, m.NodeId)
 	b = append(e.CompactStringLen(b, len(m.Host), "Host"), m.Host...)
-	b = binary.BigEndian.AppendUint16(b, m.Port)
+	b = codec.AppendUint16(b, m.Port)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -472,7 +442,7 @@ func (m *EndQuorumEpochResponseNodeEndpoint) decode(d *codec.Decoder, b []byte, 
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "NodeId:4")
 	}
-	m.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
+	m.NodeId = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	i = d.CompactString(b, i, &m.Host, "Host")
@@ -480,7 +450,7 @@ func (m *EndQuorumEpochResponseNodeEndpoint) decode(d *codec.Decoder, b []byte, 
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "Port:2")
 	}
-	m.Port = binary.BigEndian.Uint16(b[i:])
+	m.Port = codec.RunAt(b, i, 2).Uint16(0)
 	i += 2
 
 	return d.UnknownTags(b, i, &m.UnknownTags)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -57,26 +55,34 @@ func (m *EndTxnMarker) Encode(dst []byte, version int16) ([]byte, error) {
 func (m *EndTxnMarker) EncodedSize(version int16) (int, error) { return codec.EncodedSize(m, version) }
 
 // Decode replaces m with the message in src. See [kwire.Message].
-func (m *EndTxnMarker) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
+func (m *EndTxnMarker) Decode(src []byte, version int16) error {
+	return m.DecodeIn(nil, src, version, 0)
+}
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *EndTxnMarker) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *EndTxnMarker) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&endTxnMarkerInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = EndTxnMarker{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &endTxnMarkerInfo, version)
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *EndTxnMarker) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.CoordinatorEpoch))
+	b = codec.AppendInt32(b, m.CoordinatorEpoch)
 	return b
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *EndTxnMarker) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.CoordinatorEpoch, i = d.Int32(b, i, "CoordinatorEpoch")

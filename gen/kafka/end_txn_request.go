@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -94,16 +92,24 @@ func (m *EndTxnRequest) Encode(dst []byte, version int16) ([]byte, error) {
 func (m *EndTxnRequest) EncodedSize(version int16) (int, error) { return codec.EncodedSize(m, version) }
 
 // Decode replaces m with the message in src. See [kwire.Message].
-func (m *EndTxnRequest) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
+func (m *EndTxnRequest) Decode(src []byte, version int16) error {
+	return m.DecodeIn(nil, src, version, 0)
+}
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *EndTxnRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *EndTxnRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&endTxnRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
+	*m = EndTxnRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &endTxnRequestInfo, version)
 }
@@ -114,10 +120,10 @@ func (m *EndTxnRequest) encode(e *codec.Encoder, b []byte, version int16) []byte
 		b = append(e.ClassicStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
 
 		b = codec.Extend(b, 11)
-		p := b[len(b)-11:]
-		binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
-		binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
-		p[10] = codec.BoolByte(m.Committed)
+		p := codec.LastRun(b, 11)
+		p.PutInt64(0, m.ProducerId)
+		p.PutInt16(8, m.ProducerEpoch)
+		p.PutBool(10, m.Committed)
 
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
@@ -129,15 +135,15 @@ func (m *EndTxnRequest) encode(e *codec.Encoder, b []byte, version int16) []byte
 	b = append(e.CompactStringLen(b, len(m.TransactionalId), "TransactionalId"), m.TransactionalId...)
 
 	b = codec.Extend(b, 11)
-	p := b[len(b)-11:]
-	binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
-	binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
-	p[10] = codec.BoolByte(m.Committed)
+	p := codec.LastRun(b, 11)
+	p.PutInt64(0, m.ProducerId)
+	p.PutInt16(8, m.ProducerEpoch)
+	p.PutBool(10, m.Committed)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *EndTxnRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 3)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -107,16 +105,22 @@ func (m *EndTxnResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *EndTxnResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *EndTxnResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *EndTxnResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&endTxnResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = EndTxnResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &endTxnResponseInfo, version)
 }
@@ -125,9 +129,9 @@ func (m *EndTxnResponse) DecodeWith(src []byte, version int16, flags kwire.Decod
 func (m *EndTxnResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 2 { // not flexible
 		b = codec.Extend(b, 6)
-		p := b[len(b)-6:]
-		binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-		binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+		p := codec.LastRun(b, 6)
+		p.PutInt32(0, m.ThrottleTimeMs)
+		p.PutErrorCode(4, m.ErrorCode)
 
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
@@ -137,21 +141,21 @@ func (m *EndTxnResponse) encode(e *codec.Encoder, b []byte, version int16) []byt
 
 	// From here on, the version is flexible.
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	if version >= 5 {
 		b = codec.Extend(b, 10)
-		p = b[len(b)-10:]
-		binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
-		binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
+		p = codec.LastRun(b, 10)
+		p.PutInt64(0, m.ProducerId)
+		p.PutInt16(8, m.ProducerEpoch)
 	}
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *EndTxnResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 3)

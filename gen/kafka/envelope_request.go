@@ -98,32 +98,35 @@ func (m *EnvelopeRequest) EncodeBuffers(v *kwire.Vector, version int16) ([][]byt
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *EnvelopeRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *EnvelopeRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *EnvelopeRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&envelopeRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = EnvelopeRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &envelopeRequestInfo, version)
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *EnvelopeRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendCompactLen(b, len(m.RequestData))
-	b = e.Content(b, m.RequestData)
-	b = codec.AppendCompactLen(b, codec.NullableLen(m.RequestPrincipal))
-	b = e.Content(b, m.RequestPrincipal)
-	b = codec.AppendCompactLen(b, len(m.ClientHostAddress))
-	b = e.Content(b, m.ClientHostAddress)
+	b = e.CompactBytes(b, codec.Compact, m.RequestData)
+	b = e.CompactBytes(b, codec.Compact|codec.Nullable, m.RequestPrincipal)
+	b = e.CompactBytes(b, codec.Compact, m.ClientHostAddress)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *EnvelopeRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactBytes(b, i, codec.Compact, &m.RequestData, "RequestData")

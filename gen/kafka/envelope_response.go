@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -81,29 +79,34 @@ func (m *EnvelopeResponse) EncodeBuffers(v *kwire.Vector, version int16) ([][]by
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *EnvelopeResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *EnvelopeResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *EnvelopeResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&envelopeResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = EnvelopeResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &envelopeResponseInfo, version)
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *EnvelopeResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendCompactLen(b, codec.NullableLen(m.ResponseData))
-	b = e.Content(b, m.ResponseData)
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = e.CompactBytes(b, codec.Compact|codec.Nullable, m.ResponseData)
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *EnvelopeResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactBytes(b, i, codec.Compact|codec.Nullable, &m.ResponseData, "ResponseData")

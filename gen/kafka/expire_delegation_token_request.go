@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -96,16 +94,22 @@ func (m *ExpireDelegationTokenRequest) EncodeBuffers(v *kwire.Vector, version in
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ExpireDelegationTokenRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ExpireDelegationTokenRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ExpireDelegationTokenRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&expireDelegationTokenRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = ExpireDelegationTokenRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &expireDelegationTokenRequestInfo, version)
 }
@@ -115,7 +119,7 @@ func (m *ExpireDelegationTokenRequest) encode(e *codec.Encoder, b []byte, versio
 	if version <= 1 { // not flexible
 		b = codec.AppendClassicLen(b, len(m.Hmac))
 		b = e.Content(b, m.Hmac)
-		b = binary.BigEndian.AppendUint64(b, uint64(m.ExpiryTimePeriodMs))
+		b = codec.AppendInt64(b, m.ExpiryTimePeriodMs)
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
@@ -123,13 +127,12 @@ func (m *ExpireDelegationTokenRequest) encode(e *codec.Encoder, b []byte, versio
 	}
 
 	// From here on, the version is flexible.
-	b = codec.AppendCompactLen(b, len(m.Hmac))
-	b = e.Content(b, m.Hmac)
-	b = binary.BigEndian.AppendUint64(b, uint64(m.ExpiryTimePeriodMs))
+	b = e.CompactBytes(b, codec.Compact, m.Hmac)
+	b = codec.AppendInt64(b, m.ExpiryTimePeriodMs)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ExpireDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -80,16 +78,22 @@ func (m *ExpireDelegationTokenResponse) EncodedSize(version int16) (int, error) 
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ExpireDelegationTokenResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ExpireDelegationTokenResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ExpireDelegationTokenResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&expireDelegationTokenResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = ExpireDelegationTokenResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &expireDelegationTokenResponseInfo, version)
 }
@@ -98,10 +102,10 @@ func (m *ExpireDelegationTokenResponse) DecodeWith(src []byte, version int16, fl
 func (m *ExpireDelegationTokenResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 1 { // not flexible
 		b = codec.Extend(b, 14)
-		p := b[len(b)-14:]
-		binary.BigEndian.PutUint16(p, uint16(m.ErrorCode))
-		binary.BigEndian.PutUint64(p[2:], uint64(m.ExpiryTimestampMs))
-		binary.BigEndian.PutUint32(p[10:], uint32(m.ThrottleTimeMs))
+		p := codec.LastRun(b, 14)
+		p.PutErrorCode(0, m.ErrorCode)
+		p.PutInt64(2, m.ExpiryTimestampMs)
+		p.PutInt32(10, m.ThrottleTimeMs)
 
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
@@ -111,15 +115,15 @@ func (m *ExpireDelegationTokenResponse) encode(e *codec.Encoder, b []byte, versi
 
 	// From here on, the version is flexible.
 	b = codec.Extend(b, 14)
-	p := b[len(b)-14:]
-	binary.BigEndian.PutUint16(p, uint16(m.ErrorCode))
-	binary.BigEndian.PutUint64(p[2:], uint64(m.ExpiryTimestampMs))
-	binary.BigEndian.PutUint32(p[10:], uint32(m.ThrottleTimeMs))
+	p := codec.LastRun(b, 14)
+	p.PutErrorCode(0, m.ErrorCode)
+	p.PutInt64(2, m.ExpiryTimestampMs)
+	p.PutInt32(10, m.ThrottleTimeMs)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ExpireDelegationTokenResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)

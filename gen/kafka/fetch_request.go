@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -354,17 +352,25 @@ func (m *FetchRequest) Encode(dst []byte, version int16) ([]byte, error) {
 func (m *FetchRequest) EncodedSize(version int16) (int, error) { return codec.EncodedSize(m, version) }
 
 // Decode replaces m with the message in src. See [kwire.Message].
-func (m *FetchRequest) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
+func (m *FetchRequest) Decode(src []byte, version int16) error {
+	return m.DecodeIn(nil, src, version, 0)
+}
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *FetchRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *FetchRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 4 || version > 18 {
 		return codec.Unsupported(&fetchRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs fetchRequestSlabs
+	*m = FetchRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &fetchRequestInfo, version)
 }
@@ -422,20 +428,20 @@ func (m *FetchRequestForgottenTopic) SetDefaults() { *m = FetchRequestForgottenT
 // fetchRequestSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type fetchRequestSlabs struct {
-	fetchRequestPartitionList codec.Slab[FetchRequestPartition]
-	int32s                    codec.Slab[int32]
+	Partition codec.Slab[FetchRequestPartition]
+	int32s    codec.Slab[int32]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 11 { // not flexible
 		b = codec.Extend(b, 17)
-		p := b[len(b)-17:]
-		binary.BigEndian.PutUint32(p, uint32(m.ReplicaId))
-		binary.BigEndian.PutUint32(p[4:], uint32(m.MaxWaitMs))
-		binary.BigEndian.PutUint32(p[8:], uint32(m.MinBytes))
-		binary.BigEndian.PutUint32(p[12:], uint32(m.MaxBytes))
-		p[16] = byte(m.IsolationLevel)
+		p := codec.LastRun(b, 17)
+		p.PutInt32(0, m.ReplicaId)
+		p.PutInt32(4, m.MaxWaitMs)
+		p.PutInt32(8, m.MinBytes)
+		p.PutInt32(12, m.MaxBytes)
+		p.PutInt8(16, m.IsolationLevel)
 
 		if m.ReplicaState != nil && !m.ReplicaState.isDefault() {
 			return e.NotInVersion("ReplicaState")
@@ -443,9 +449,9 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 
 		if version >= 7 {
 			b = codec.Extend(b, 8)
-			p = b[len(b)-8:]
-			binary.BigEndian.PutUint32(p, uint32(m.SessionId))
-			binary.BigEndian.PutUint32(p[4:], uint32(m.SessionEpoch))
+			p = codec.LastRun(b, 8)
+			p.PutInt32(0, m.SessionId)
+			p.PutInt32(4, m.SessionEpoch)
 		}
 
 		b = codec.AppendClassicLen(b, len(m.Topics))
@@ -483,7 +489,7 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 
 	// From here on, the version is flexible.
 	if version <= 14 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ReplicaId))
+		b = codec.AppendInt32(b, m.ReplicaId)
 		if m.ReplicaState != nil && !m.ReplicaState.isDefault() {
 			return e.NotInVersion("ReplicaState")
 		}
@@ -492,13 +498,13 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 	}
 
 	b = codec.Extend(b, 21)
-	p := b[len(b)-21:]
-	binary.BigEndian.PutUint32(p, uint32(m.MaxWaitMs))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.MinBytes))
-	binary.BigEndian.PutUint32(p[8:], uint32(m.MaxBytes))
-	p[12] = byte(m.IsolationLevel)
-	binary.BigEndian.PutUint32(p[13:], uint32(m.SessionId))
-	binary.BigEndian.PutUint32(p[17:], uint32(m.SessionEpoch))
+	p := codec.LastRun(b, 21)
+	p.PutInt32(0, m.MaxWaitMs)
+	p.PutInt32(4, m.MinBytes)
+	p.PutInt32(8, m.MaxBytes)
+	p.PutInt8(12, m.IsolationLevel)
+	p.PutInt32(13, m.SessionId)
+	p.PutInt32(17, m.SessionEpoch)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -513,7 +519,7 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 		if version <= 12 {
 			b = append(e.CompactStringLen(b, len(elem.Topic), "Topic"), elem.Topic...)
 		} else {
-			b = append(b, elem.TopicId[:]...)
+			b = codec.AppendUUID(b, elem.TopicId)
 		}
 		b = codec.AppendCompactInt32s(b, elem.Partitions)
 		b = e.UnknownTags(b, elem.UnknownTags)
@@ -558,20 +564,14 @@ func (m *FetchRequest) encodeTags(e *codec.Encoder, b []byte, version int16) []b
 	return e.RestOfTags(b, m.UnknownTags, 2)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchRequestSlabs) int {
 	form := codec.FormOf(version >= 12)
-	if version <= 11 {
-		m.ClusterId = kwire.NullString{}
-	}
 	if version <= 14 {
 		m.ReplicaId, i = d.Int32(b, i, "ReplicaId")
 	} else {
 		m.ReplicaId = -1
-	}
-	if version <= 11 {
-		m.ReplicaState = nil
 	}
 	m.MaxWaitMs, i = d.Int32(b, i, "MaxWaitMs")
 	m.MinBytes, i = d.Int32(b, i, "MinBytes")
@@ -581,17 +581,10 @@ func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, 
 		m.SessionId, i = d.Int32(b, i, "SessionId")
 		m.SessionEpoch, i = d.Int32(b, i, "SessionEpoch")
 	} else {
-		m.SessionId = 0
 		m.SessionEpoch = -1
 	}
 
-	n, i := d.ArrayLen(b, i, form, 2, "Topics") // checks that the input has 2+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[FetchRequestTopic](n, &slabs.fetchRequestPartitionList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, form, 2, &m.Topics, &slabs.Partition, "Topics")
 	if version <= 11 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
@@ -607,20 +600,12 @@ func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, 
 	}
 
 	if version >= 7 {
-		n, i = d.ArrayLen(b, i, form, 2, "ForgottenTopicsData") // checks that the input has 2+ bytes per element
-		if n > cap(m.ForgottenTopicsData) || m.ForgottenTopicsData == nil {
-			m.ForgottenTopicsData = make([]FetchRequestForgottenTopic, n)
-		} else if n > len(m.ForgottenTopicsData) {
-			clear(m.ForgottenTopicsData[len(m.ForgottenTopicsData):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.ForgottenTopicsData = m.ForgottenTopicsData[:n]
+		i = codec.Array(d, b, i, form, 2, &m.ForgottenTopicsData, "ForgottenTopicsData")
 		if version <= 11 { // not flexible
 			for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
 				elem := &list[j]
 				i = d.ClassicString(b, i, &elem.Topic, "Topic")
-				elem.TopicId = kwire.UUID{}
 				i = d.ClassicInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.ForgottenTopicsData)-j, "Partitions")
-				codec.DropTags(&elem.UnknownTags)
 				if i < 0 {
 					return d.InElement(i, "ForgottenTopicsData", j)
 				}
@@ -630,58 +615,46 @@ func (m *FetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, 
 				elem := &list[j]
 				if version <= 12 {
 					i = d.CompactString(b, i, &elem.Topic, "Topic")
-					elem.TopicId = kwire.UUID{}
 				} else {
-					elem.Topic = ""
-
 					if i < 0 || len(b)-i < 16 {
 						return d.InElement(d.ShortRun(b, i, "TopicId:16"), "ForgottenTopicsData", j)
 					}
-					elem.TopicId = kwire.UUID(b[i:])
+					elem.TopicId = codec.RunAt(b, i, 16).UUID(0)
 					i += 16
 				}
 
 				i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.ForgottenTopicsData)-j, "Partitions")
-				if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+				if codec.NoTags(b, i) {
 					i++ // skip the tag count, 0
 				} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 					return d.InElement(i, "ForgottenTopicsData", j)
 				}
 			}
 		}
-	} else {
-		m.ForgottenTopicsData = nil
 	}
 
 	if version >= 11 {
 		i = d.String(b, i, form, &m.RackId, "RackId")
-	} else {
-		m.RackId = ""
 	}
 
 	if version <= 11 {
-		m.UnknownTags = kwire.Tags{}
 		return i
 	}
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.ClusterId = kwire.NullString{}
-		m.ReplicaState = nil
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *FetchRequest) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchRequestSlabs) int {
-	var found [2]bool
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
-			found[0], i = true, t.Start
+			i = t.Start
+			m.ClusterId = kwire.NullString{}
 			i = d.CompactNullString(t.Bytes, i, &m.ClusterId, "ClusterId")
 			t.Done(i, "ClusterId")
 		case 1:
@@ -689,22 +662,13 @@ func (m *FetchRequest) decodeTags(d *codec.Decoder, b []byte, i int, version int
 				t.NotInVersion("ReplicaState")
 				continue
 			}
-			found[1], i = true, t.Start
-			if m.ReplicaState == nil {
-				m.ReplicaState = new(FetchRequestReplicaState)
-			}
+			i = t.Start
+			m.ReplicaState = codec.NewAlone[FetchRequestReplicaState](d)
 			i = d.InField(m.ReplicaState.decode(d, t.Bytes, i, version), "ReplicaState")
 			t.Done(i, "ReplicaState")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
-	}
-
-	if !found[0] {
-		m.ClusterId = kwire.NullString{}
-	}
-	if !found[1] {
-		m.ReplicaState = nil
 	}
 	return t.End(d)
 }
@@ -718,9 +682,9 @@ func (m *FetchRequestReplicaState) isDefault() bool {
 
 func (m *FetchRequestReplicaState) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
-	p := b[len(b)-12:]
-	binary.BigEndian.PutUint32(p, uint32(m.ReplicaId))
-	binary.BigEndian.PutUint64(p[4:], uint64(m.ReplicaEpoch))
+	p := codec.LastRun(b, 12)
+	p.PutInt32(0, m.ReplicaId)
+	p.PutInt64(4, m.ReplicaEpoch)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
@@ -741,18 +705,18 @@ func (m *FetchRequestTopic) encodeClassic(e *codec.Encoder, b []byte, version in
 	}
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
-		b = binary.BigEndian.AppendUint32(b, uint32(elem.Partition))
+		b = codec.AppendInt32(b, elem.Partition)
 		if version >= 9 {
-			b = binary.BigEndian.AppendUint32(b, uint32(elem.CurrentLeaderEpoch))
+			b = codec.AppendInt32(b, elem.CurrentLeaderEpoch)
 		}
-		b = binary.BigEndian.AppendUint64(b, uint64(elem.FetchOffset))
+		b = codec.AppendInt64(b, elem.FetchOffset)
 		if elem.LastFetchedEpoch != -1 {
 			return e.InElement(e.NotInVersionWithDefault("LastFetchedEpoch", "-1"), "Partitions", j)
 		}
 		if version >= 5 {
-			b = binary.BigEndian.AppendUint64(b, uint64(elem.LogStartOffset))
+			b = codec.AppendInt64(b, elem.LogStartOffset)
 		}
-		b = binary.BigEndian.AppendUint32(b, uint32(elem.PartitionMaxBytes))
+		b = codec.AppendInt32(b, elem.PartitionMaxBytes)
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
@@ -767,26 +731,21 @@ func (m *FetchRequestTopic) encodeClassic(e *codec.Encoder, b []byte, version in
 // decodeClassic is for versions before 12.
 func (m *FetchRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Topic, "Topic")
-	m.TopicId = kwire.UUID{}
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 16, "Partitions") // checks that the input has 16+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.fetchRequestPartitionList.Make(n, remaining, (len(b)-i)/16)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 16, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "Partition:4"), "Partitions", j)
 		}
-		elem.Partition = int32(binary.BigEndian.Uint32(b[i:]))
+		elem.Partition = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 
 		if version >= 9 {
 			if len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "CurrentLeaderEpoch:4"), "Partitions", j)
 			}
-			elem.CurrentLeaderEpoch = int32(binary.BigEndian.Uint32(b[i:]))
+			elem.CurrentLeaderEpoch = codec.RunAt(b, i, 4).Int32(0)
 			i += 4
 		} else {
 			elem.CurrentLeaderEpoch = -1
@@ -795,7 +754,7 @@ func (m *FetchRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, ver
 		if len(b)-i < 8 {
 			return d.InElement(d.ShortRun(b, i, "FetchOffset:8"), "Partitions", j)
 		}
-		elem.FetchOffset = int64(binary.BigEndian.Uint64(b[i:]))
+		elem.FetchOffset = codec.RunAt(b, i, 8).Int64(0)
 		i += 8
 
 		elem.LastFetchedEpoch = -1
@@ -804,7 +763,7 @@ func (m *FetchRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, ver
 			if len(b)-i < 8 {
 				return d.InElement(d.ShortRun(b, i, "LogStartOffset:8"), "Partitions", j)
 			}
-			elem.LogStartOffset = int64(binary.BigEndian.Uint64(b[i:]))
+			elem.LogStartOffset = codec.RunAt(b, i, 8).Int64(0)
 			i += 8
 		} else {
 			elem.LogStartOffset = -1
@@ -813,15 +772,12 @@ func (m *FetchRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, ver
 		if len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "PartitionMaxBytes:4"), "Partitions", j)
 		}
-		elem.PartitionMaxBytes = int32(binary.BigEndian.Uint32(b[i:]))
+		elem.PartitionMaxBytes = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 
-		elem.ReplicaDirectoryId = kwire.UUID{}
 		elem.HighWatermark = 9223372036854775807
-		codec.DropTags(&elem.UnknownTags)
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -830,7 +786,7 @@ func (m *FetchRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, version i
 	if version <= 12 {
 		b = append(e.CompactStringLen(b, len(m.Topic), "Topic"), m.Topic...)
 	} else {
-		b = append(b, m.TopicId[:]...)
+		b = codec.AppendUUID(b, m.TopicId)
 	}
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
@@ -840,13 +796,13 @@ func (m *FetchRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, version i
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 32)
-		p := b[len(b)-32:]
-		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
-		binary.BigEndian.PutUint32(p[4:], uint32(elem.CurrentLeaderEpoch))
-		binary.BigEndian.PutUint64(p[8:], uint64(elem.FetchOffset))
-		binary.BigEndian.PutUint32(p[16:], uint32(elem.LastFetchedEpoch))
-		binary.BigEndian.PutUint64(p[20:], uint64(elem.LogStartOffset))
-		binary.BigEndian.PutUint32(p[28:], uint32(elem.PartitionMaxBytes))
+		p := codec.LastRun(b, 32)
+		p.PutInt32(0, elem.Partition)
+		p.PutInt32(4, elem.CurrentLeaderEpoch)
+		p.PutInt64(8, elem.FetchOffset)
+		p.PutInt32(16, elem.LastFetchedEpoch)
+		p.PutInt64(20, elem.LogStartOffset)
+		p.PutInt32(28, elem.PartitionMaxBytes)
 
 		if elem.ReplicaDirectoryId != (kwire.UUID{}) || elem.HighWatermark != 9223372036854775807 || !elem.UnknownTags.IsEmpty() {
 			b = elem.encodeTags(e, b, version)
@@ -865,39 +821,31 @@ func (m *FetchRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, version i
 func (m *FetchRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchRequestSlabs, remaining int) int {
 	if version <= 12 {
 		i = d.CompactString(b, i, &m.Topic, "Topic")
-		m.TopicId = kwire.UUID{}
 	} else {
-		m.Topic = ""
-
 		if i < 0 || len(b)-i < 16 {
 			return d.ShortRun(b, i, "TopicId:16")
 		}
-		m.TopicId = kwire.UUID(b[i:])
+		m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 		i += 16
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 33, "Partitions") // checks that the input has 33+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.fetchRequestPartitionList.Make(n, remaining, (len(b)-i)/33)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 33, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 32 {
 			return d.InElement(d.ShortRun(b, i, "Partition:4 CurrentLeaderEpoch:4 FetchOffset:8 LastFetchedEpoch:4 LogStartOffset:8 PartitionMaxBytes:4"), "Partitions", j)
 		}
-		p := b[i : i+32]
-		elem.Partition = int32(binary.BigEndian.Uint32(p))
-		elem.CurrentLeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
-		elem.FetchOffset = int64(binary.BigEndian.Uint64(p[8:]))
-		elem.LastFetchedEpoch = int32(binary.BigEndian.Uint32(p[16:]))
-		elem.LogStartOffset = int64(binary.BigEndian.Uint64(p[20:]))
-		elem.PartitionMaxBytes = int32(binary.BigEndian.Uint32(p[28:]))
+		p := codec.RunAt(b, i, 32)
+		elem.Partition = p.Int32(0)
+		elem.CurrentLeaderEpoch = p.Int32(4)
+		elem.FetchOffset = p.Int64(8)
+		elem.LastFetchedEpoch = p.Int32(16)
+		elem.LogStartOffset = p.Int64(20)
+		elem.PartitionMaxBytes = p.Int32(28)
 		i += 32
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
-			elem.ReplicaDirectoryId = kwire.UUID{}
-			elem.HighWatermark = 9223372036854775807
+		elem.HighWatermark = 9223372036854775807
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = elem.decodeTags(d, b, i, version); i < 0 {
 			return d.InElement(i, "Partitions", j)
@@ -921,23 +869,20 @@ func (m *FetchRequestPartition) encodeTags(e *codec.Encoder, b []byte, version i
 	var start int
 	if version >= 17 && m.ReplicaDirectoryId != (kwire.UUID{}) {
 		b, start = e.BeginTag(b, 0)
-		b = append(b, m.ReplicaDirectoryId[:]...)
+		b = codec.AppendUUID(b, m.ReplicaDirectoryId)
 		b = e.EndTag(b, start)
 	}
 	if version >= 18 && m.HighWatermark != 9223372036854775807 {
 		b, start = e.BeginTag(b, 1)
-		b = binary.BigEndian.AppendUint64(b, uint64(m.HighWatermark))
+		b = codec.AppendInt64(b, m.HighWatermark)
 		b = e.EndTag(b, start)
 	}
 	// Unknown tags come last, and must be 2 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 2)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *FetchRequestPartition) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
-	var found [2]bool
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -947,7 +892,7 @@ func (m *FetchRequestPartition) decodeTags(d *codec.Decoder, b []byte, i int, ve
 				t.NotInVersion("ReplicaDirectoryId")
 				continue
 			}
-			found[0], i = true, t.Start
+			i = t.Start
 			m.ReplicaDirectoryId, i = d.UUID(t.Bytes, i, "ReplicaDirectoryId")
 			t.Done(i, "ReplicaDirectoryId")
 		case 1:
@@ -955,19 +900,12 @@ func (m *FetchRequestPartition) decodeTags(d *codec.Decoder, b []byte, i int, ve
 				t.NotInVersion("HighWatermark")
 				continue
 			}
-			found[1], i = true, t.Start
+			i = t.Start
 			m.HighWatermark, i = d.Int64(t.Bytes, i, "HighWatermark")
 			t.Done(i, "HighWatermark")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
-	}
-
-	if !found[0] {
-		m.ReplicaDirectoryId = kwire.UUID{}
-	}
-	if !found[1] {
-		m.HighWatermark = 9223372036854775807
 	}
 	return t.End(d)
 }

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -388,19 +386,24 @@ func (m *FetchResponse) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte,
 }
 
 // Decode replaces m with the message in src. See [kwire.Message].
-func (m *FetchResponse) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
+func (m *FetchResponse) Decode(src []byte, version int16) error {
+	return m.DecodeIn(nil, src, version, 0)
+}
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *FetchResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *FetchResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 4 || version > 18 {
 		return codec.Unsupported(&fetchResponseInfo, version, m == nil)
 	}
-	if len(m.Responses) > 0 {
-		m.dropInput()
-	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	var slabs fetchResponseSlabs
+	*m = FetchResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &fetchResponseInfo, version)
 }
@@ -531,23 +534,23 @@ func (m *FetchResponseNodeEndpoint) SetDefaults() { *m = FetchResponseNodeEndpoi
 // fetchResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type fetchResponseSlabs struct {
-	fetchResponseAbortedTransactionList codec.Slab[FetchResponseAbortedTransaction]
-	fetchResponseEpochEndOffsetList     codec.Slab[FetchResponseEpochEndOffset]
-	fetchResponseLeaderIdAndEpochList   codec.Slab[FetchResponseLeaderIdAndEpoch]
-	fetchResponsePartitionDataList      codec.Slab[FetchResponsePartitionData]
-	fetchResponseSnapshotIdList         codec.Slab[FetchResponseSnapshotId]
+	AbortedTransaction codec.Slab[FetchResponseAbortedTransaction]
+	EpochEndOffset     codec.Slab[FetchResponseEpochEndOffset]
+	LeaderIdAndEpoch   codec.Slab[FetchResponseLeaderIdAndEpoch]
+	PartitionData      codec.Slab[FetchResponsePartitionData]
+	SnapshotId         codec.Slab[FetchResponseSnapshotId]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *FetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 11 { // not flexible
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 		if version >= 7 {
 			b = codec.Extend(b, 6)
-			p := b[len(b)-6:]
-			binary.BigEndian.PutUint16(p, uint16(m.ErrorCode))
-			binary.BigEndian.PutUint32(p[2:], uint32(m.SessionId))
+			p := codec.LastRun(b, 6)
+			p.PutErrorCode(0, m.ErrorCode)
+			p.PutInt32(2, m.SessionId)
 		} else if m.SessionId != 0 {
 			return e.NotInVersion("SessionId")
 		}
@@ -570,10 +573,10 @@ func (m *FetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte
 
 	// From here on, the version is flexible.
 	b = codec.Extend(b, 10)
-	p := b[len(b)-10:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	binary.BigEndian.PutUint32(p[6:], uint32(m.SessionId))
+	p := codec.LastRun(b, 10)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
+	p.PutInt32(6, m.SessionId)
 
 	b = codec.AppendCompactLen(b, len(m.Responses))
 	for j := range m.Responses {
@@ -620,7 +623,7 @@ func (m *FetchResponse) encodeTags(e *codec.Encoder, b []byte, version int16) []
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *FetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs) int {
 	form := codec.FormOf(version >= 12)
@@ -628,19 +631,10 @@ func (m *FetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16,
 	if version >= 7 {
 		m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 		m.SessionId, i = d.Int32(b, i, "SessionId")
-	} else {
-		m.ErrorCode = 0
-		m.SessionId = 0
 	}
 
-	n, i := d.ArrayLen(b, i, form, 2, "Responses") // checks that the input has 2+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.Responses) || m.Responses == nil {
-		m.Responses = codec.MakeOuter[FetchResponseFetchableTopicResponse](n, &slabs.fetchResponsePartitionDataList)
-	} else if n > len(m.Responses) {
-		clear(m.Responses[len(m.Responses):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Responses = m.Responses[:n]
+	i = codec.OuterArray(d, b, i, form, 2, &m.Responses, &slabs.PartitionData, "Responses")
+	d.ExpectTopics(len(m.Responses))
 	if version <= 11 { // not flexible
 		for j := range m.Responses {
 			if i = m.Responses[j].decodeClassic(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
@@ -656,26 +650,16 @@ func (m *FetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16,
 	}
 
 	if version <= 11 {
-		m.NodeEndpoints = nil
-	}
-
-	if version <= 11 {
-		m.UnknownTags = kwire.Tags{}
 		return i
 	}
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.NodeEndpoints = nil
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *FetchResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs) int {
-	var found [1]bool
-	var n int
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -685,12 +669,9 @@ func (m *FetchResponse) decodeTags(d *codec.Decoder, b []byte, i int, version in
 				t.NotInVersion("NodeEndpoints")
 				continue
 			}
-			found[0], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 11, "NodeEndpoints") // checks that the input has 11+ bytes per element
-			if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
-				m.NodeEndpoints = make([]FetchResponseNodeEndpoint, n)
-			}
-			m.NodeEndpoints = m.NodeEndpoints[:n]
+			i = t.Start
+			m.NodeEndpoints = nil
+			i = codec.Array(d, t.Bytes, i, codec.Compact, 11, &m.NodeEndpoints, "NodeEndpoints")
 			for j := range m.NodeEndpoints {
 				if i = m.NodeEndpoints[j].decode(d, t.Bytes, i, version); i < 0 {
 					return d.InElement(i, "NodeEndpoints", j)
@@ -701,18 +682,7 @@ func (m *FetchResponse) decodeTags(d *codec.Decoder, b []byte, i int, version in
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
-
-	if !found[0] {
-		m.NodeEndpoints = nil
-	}
 	return t.End(d)
-}
-
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *FetchResponse) dropInput() {
-	for j, list := 0, m.Responses; j < len(list); j++ {
-		list[j].dropInput()
-	}
 }
 
 // encodeClassic is for versions before 12.
@@ -738,15 +708,8 @@ func (m *FetchResponseFetchableTopicResponse) encodeClassic(e *codec.Encoder, b 
 // decodeClassic is for versions before 12.
 func (m *FetchResponseFetchableTopicResponse) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Topic, "Topic")
-	m.TopicId = kwire.UUID{}
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 30, "Partitions") // checks that the input has 30+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.fetchResponsePartitionDataList.Make(n, remaining, (len(b)-i)/30)
-	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 30, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decodeClassic(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
@@ -754,7 +717,6 @@ func (m *FetchResponseFetchableTopicResponse) decodeClassic(d *codec.Decoder, b 
 		}
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -763,7 +725,7 @@ func (m *FetchResponseFetchableTopicResponse) encodeFlexible(e *codec.Encoder, b
 	if version <= 12 {
 		b = append(e.CompactStringLen(b, len(m.Topic), "Topic"), m.Topic...)
 	} else {
-		b = append(b, m.TopicId[:]...)
+		b = codec.AppendUUID(b, m.TopicId)
 	}
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
@@ -783,24 +745,15 @@ func (m *FetchResponseFetchableTopicResponse) encodeFlexible(e *codec.Encoder, b
 func (m *FetchResponseFetchableTopicResponse) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, remaining int) int {
 	if version <= 12 {
 		i = d.CompactString(b, i, &m.Topic, "Topic")
-		m.TopicId = kwire.UUID{}
 	} else {
-		m.Topic = ""
-
 		if i < 0 || len(b)-i < 16 {
 			return d.ShortRun(b, i, "TopicId:16")
 		}
-		m.TopicId = kwire.UUID(b[i:])
+		m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 		i += 16
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 37, "Partitions") // checks that the input has 37+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.fetchResponsePartitionDataList.Make(n, remaining, (len(b)-i)/37)
-	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 37, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decodeFlexible(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
@@ -811,25 +764,17 @@ func (m *FetchResponseFetchableTopicResponse) decodeFlexible(d *codec.Decoder, b
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *FetchResponseFetchableTopicResponse) dropInput() {
-	for j, list := 0, m.Partitions; j < len(list); j++ {
-		list[j].dropInput()
-	}
-	codec.DropTags(&m.UnknownTags)
-}
-
 // encodeClassic is for versions before 12.
 func (m *FetchResponsePartitionData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 22)
-	p := b[len(b)-22:]
-	binary.BigEndian.PutUint32(p, uint32(m.PartitionIndex))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	binary.BigEndian.PutUint64(p[6:], uint64(m.HighWatermark))
-	binary.BigEndian.PutUint64(p[14:], uint64(m.LastStableOffset))
+	p := codec.LastRun(b, 22)
+	p.PutInt32(0, m.PartitionIndex)
+	p.PutErrorCode(4, m.ErrorCode)
+	p.PutInt64(6, m.HighWatermark)
+	p.PutInt64(14, m.LastStableOffset)
 
 	if version >= 5 {
-		b = binary.BigEndian.AppendUint64(b, uint64(m.LogStartOffset))
+		b = codec.AppendInt64(b, m.LogStartOffset)
 	}
 	if m.DivergingEpoch != nil && !m.DivergingEpoch.isDefault() {
 		return e.NotInVersion("DivergingEpoch")
@@ -845,9 +790,9 @@ func (m *FetchResponsePartitionData) encodeClassic(e *codec.Encoder, b []byte, v
 	for j, list := 0, m.AbortedTransactions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 16)
-		p := b[len(b)-16:]
-		binary.BigEndian.PutUint64(p, uint64(elem.ProducerId))
-		binary.BigEndian.PutUint64(p[8:], uint64(elem.FirstOffset))
+		p := codec.LastRun(b, 16)
+		p.PutInt64(0, elem.ProducerId)
+		p.PutInt64(8, elem.FirstOffset)
 
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "AbortedTransactions", j)
@@ -855,7 +800,7 @@ func (m *FetchResponsePartitionData) encodeClassic(e *codec.Encoder, b []byte, v
 	}
 
 	if version >= 11 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.PreferredReadReplica))
+		b = codec.AppendInt32(b, m.PreferredReadReplica)
 	} else if m.PreferredReadReplica != -1 {
 		return e.NotInVersionWithDefault("PreferredReadReplica", "-1")
 	}
@@ -872,81 +817,66 @@ func (m *FetchResponsePartitionData) decodeClassic(d *codec.Decoder, b []byte, i
 	if len(b)-i < 22 {
 		return d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2 HighWatermark:8 LastStableOffset:8")
 	}
-	p := b[i : i+22]
-	m.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
-	m.HighWatermark = int64(binary.BigEndian.Uint64(p[6:]))
-	m.LastStableOffset = int64(binary.BigEndian.Uint64(p[14:]))
+	p := codec.RunAt(b, i, 22)
+	m.PartitionIndex = p.Int32(0)
+	m.ErrorCode = p.ErrorCode(4)
+	m.HighWatermark = p.Int64(6)
+	m.LastStableOffset = p.Int64(14)
 	i += 22
 
 	if version >= 5 {
 		if len(b)-i < 8 {
 			return d.ShortRun(b, i, "LogStartOffset:8")
 		}
-		m.LogStartOffset = int64(binary.BigEndian.Uint64(b[i:]))
+		m.LogStartOffset = codec.RunAt(b, i, 8).Int64(0)
 		i += 8
 	} else {
 		m.LogStartOffset = -1
 	}
 
-	m.DivergingEpoch = nil
-	m.CurrentLeader = nil
-	m.SnapshotId = nil
-
-	n, i := d.ClassicArrayLen(b, i, codec.Classic|codec.Nullable, 16, "AbortedTransactions") // checks that the input has 16+ bytes per element
-	if n < 0 {
-		m.AbortedTransactions = nil
-	} else {
-		if n > cap(m.AbortedTransactions) || m.AbortedTransactions == nil {
-			m.AbortedTransactions = slabs.fetchResponseAbortedTransactionList.Make(n, remaining, (len(b)-i)/16)
-		}
-		m.AbortedTransactions = m.AbortedTransactions[:n]
-	}
+	i = codec.InnerArray(d, b, i, codec.Classic|codec.Nullable, 16, &m.AbortedTransactions, &slabs.AbortedTransaction, remaining, "AbortedTransactions")
 	for j, list := 0, m.AbortedTransactions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
 			return d.InElement(d.ShortRun(b, i, "ProducerId:8 FirstOffset:8"), "AbortedTransactions", j)
 		}
-		p := b[i : i+16]
-		elem.ProducerId = int64(binary.BigEndian.Uint64(p))
-		elem.FirstOffset = int64(binary.BigEndian.Uint64(p[8:]))
+		p := codec.RunAt(b, i, 16)
+		elem.ProducerId = p.Int64(0)
+		elem.FirstOffset = p.Int64(8)
 		i += 16
-
-		codec.DropTags(&elem.UnknownTags)
 	}
 
 	if version >= 11 {
 		if i < 0 || len(b)-i < 4 {
 			return d.ShortRun(b, i, "PreferredReadReplica:4")
 		}
-		m.PreferredReadReplica = int32(binary.BigEndian.Uint32(b[i:]))
+		m.PreferredReadReplica = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 	} else {
 		m.PreferredReadReplica = -1
 	}
 
 	i = d.ClassicBytes(b, i, codec.Classic|codec.Nullable, &m.Records, "Records")
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
 // encodeFlexible is for version 12 and later.
 func (m *FetchResponsePartitionData) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 30)
-	p := b[len(b)-30:]
-	binary.BigEndian.PutUint32(p, uint32(m.PartitionIndex))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	binary.BigEndian.PutUint64(p[6:], uint64(m.HighWatermark))
-	binary.BigEndian.PutUint64(p[14:], uint64(m.LastStableOffset))
-	binary.BigEndian.PutUint64(p[22:], uint64(m.LogStartOffset))
+	p := codec.LastRun(b, 30)
+	p.PutInt32(0, m.PartitionIndex)
+	p.PutErrorCode(4, m.ErrorCode)
+	p.PutInt64(6, m.HighWatermark)
+	p.PutInt64(14, m.LastStableOffset)
+	p.PutInt64(22, m.LogStartOffset)
 
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.AbortedTransactions))
 	for j, list := 0, m.AbortedTransactions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 16)
-		p := b[len(b)-16:]
-		binary.BigEndian.PutUint64(p, uint64(elem.ProducerId))
-		binary.BigEndian.PutUint64(p[8:], uint64(elem.FirstOffset))
+		p := codec.LastRun(b, 16)
+		p.PutInt64(0, elem.ProducerId)
+		p.PutInt64(8, elem.FirstOffset)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -955,9 +885,8 @@ func (m *FetchResponsePartitionData) encodeFlexible(e *codec.Encoder, b []byte, 
 		}
 	}
 
-	b = binary.BigEndian.AppendUint32(b, uint32(m.PreferredReadReplica))
-	b = codec.AppendCompactLen(b, codec.NullableLen(m.Records))
-	b = e.Content(b, m.Records)
+	b = codec.AppendInt32(b, m.PreferredReadReplica)
+	b = e.CompactBytes(b, codec.Compact|codec.Nullable, m.Records)
 
 	if m.DivergingEpoch != nil || m.CurrentLeader != nil || m.SnapshotId != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
@@ -1010,34 +939,26 @@ func (m *FetchResponsePartitionData) decodeFlexible(d *codec.Decoder, b []byte, 
 	if len(b)-i < 30 {
 		return d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2 HighWatermark:8 LastStableOffset:8 LogStartOffset:8")
 	}
-	p := b[i : i+30]
-	m.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
-	m.HighWatermark = int64(binary.BigEndian.Uint64(p[6:]))
-	m.LastStableOffset = int64(binary.BigEndian.Uint64(p[14:]))
-	m.LogStartOffset = int64(binary.BigEndian.Uint64(p[22:]))
+	p := codec.RunAt(b, i, 30)
+	m.PartitionIndex = p.Int32(0)
+	m.ErrorCode = p.ErrorCode(4)
+	m.HighWatermark = p.Int64(6)
+	m.LastStableOffset = p.Int64(14)
+	m.LogStartOffset = p.Int64(22)
 	i += 30
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 17, "AbortedTransactions") // checks that the input has 17+ bytes per element
-	if n < 0 {
-		m.AbortedTransactions = nil
-	} else {
-		if n > cap(m.AbortedTransactions) || m.AbortedTransactions == nil {
-			m.AbortedTransactions = slabs.fetchResponseAbortedTransactionList.Make(n, remaining, (len(b)-i)/17)
-		}
-		m.AbortedTransactions = m.AbortedTransactions[:n]
-	}
+	i = codec.SparseArray(d, b, i, codec.Compact|codec.Nullable, 17, &m.AbortedTransactions, &slabs.AbortedTransaction, remaining, "AbortedTransactions")
 	for j, list := 0, m.AbortedTransactions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
 			return d.InElement(d.ShortRun(b, i, "ProducerId:8 FirstOffset:8"), "AbortedTransactions", j)
 		}
-		p := b[i : i+16]
-		elem.ProducerId = int64(binary.BigEndian.Uint64(p))
-		elem.FirstOffset = int64(binary.BigEndian.Uint64(p[8:]))
+		p := codec.RunAt(b, i, 16)
+		elem.ProducerId = p.Int64(0)
+		elem.FirstOffset = p.Int64(8)
 		i += 16
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "AbortedTransactions", j)
@@ -1047,71 +968,43 @@ func (m *FetchResponsePartitionData) decodeFlexible(d *codec.Decoder, b []byte, 
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "PreferredReadReplica:4")
 	}
-	m.PreferredReadReplica = int32(binary.BigEndian.Uint32(b[i:]))
+	m.PreferredReadReplica = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	i = d.CompactBytes(b, i, codec.Compact|codec.Nullable, &m.Records, "Records")
 
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.DivergingEpoch = nil
-		m.CurrentLeader = nil
-		m.SnapshotId = nil
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs, remaining)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *FetchResponsePartitionData) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, remaining int) int {
-	var found [3]bool
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
-			found[0], i = true, t.Start
-			if m.DivergingEpoch == nil {
-				m.DivergingEpoch = codec.New(&slabs.fetchResponseEpochEndOffsetList, remaining, (len(b)-i)/13)
-			}
+			i = t.Start
+			m.DivergingEpoch = codec.New(d, &slabs.EpochEndOffset, remaining, len(b)-i, 13)
 			i = d.InField(m.DivergingEpoch.decode(d, t.Bytes, i, version), "DivergingEpoch")
 			t.Done(i, "DivergingEpoch")
 		case 1:
-			found[1], i = true, t.Start
-			if m.CurrentLeader == nil {
-				m.CurrentLeader = codec.New(&slabs.fetchResponseLeaderIdAndEpochList, remaining, (len(b)-i)/9)
-			}
+			i = t.Start
+			m.CurrentLeader = codec.New(d, &slabs.LeaderIdAndEpoch, remaining, len(b)-i, 9)
 			i = d.InField(m.CurrentLeader.decode(d, t.Bytes, i, version), "CurrentLeader")
 			t.Done(i, "CurrentLeader")
 		case 2:
-			found[2], i = true, t.Start
-			if m.SnapshotId == nil {
-				m.SnapshotId = codec.New(&slabs.fetchResponseSnapshotIdList, remaining, (len(b)-i)/13)
-			}
+			i = t.Start
+			m.SnapshotId = codec.New(d, &slabs.SnapshotId, remaining, len(b)-i, 13)
 			i = d.InField(m.SnapshotId.decode(d, t.Bytes, i, version), "SnapshotId")
 			t.Done(i, "SnapshotId")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
-
-	if !found[0] {
-		m.DivergingEpoch = nil
-	}
-	if !found[1] {
-		m.CurrentLeader = nil
-	}
-	if !found[2] {
-		m.SnapshotId = nil
-	}
 	return t.End(d)
-}
-
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *FetchResponsePartitionData) dropInput() {
-	m.Records = nil
-	codec.DropTags(&m.UnknownTags)
 }
 
 // isDefault reports whether all fields have their defaults.
@@ -1123,9 +1016,9 @@ func (m *FetchResponseEpochEndOffset) isDefault() bool {
 
 func (m *FetchResponseEpochEndOffset) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
-	p := b[len(b)-12:]
-	binary.BigEndian.PutUint32(p, uint32(m.Epoch))
-	binary.BigEndian.PutUint64(p[4:], uint64(m.EndOffset))
+	p := codec.LastRun(b, 12)
+	p.PutInt32(0, m.Epoch)
+	p.PutInt64(4, m.EndOffset)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
@@ -1134,9 +1027,9 @@ func (m *FetchResponseEpochEndOffset) decode(d *codec.Decoder, b []byte, i int, 
 	if len(b)-i < 12 {
 		return d.ShortRun(b, i, "Epoch:4 EndOffset:8")
 	}
-	p := b[i : i+12]
-	m.Epoch = int32(binary.BigEndian.Uint32(p))
-	m.EndOffset = int64(binary.BigEndian.Uint64(p[4:]))
+	p := codec.RunAt(b, i, 12)
+	m.Epoch = p.Int32(0)
+	m.EndOffset = p.Int64(4)
 	i += 12
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
@@ -1151,9 +1044,9 @@ func (m *FetchResponseLeaderIdAndEpoch) isDefault() bool {
 
 func (m *FetchResponseLeaderIdAndEpoch) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 8)
-	p := b[len(b)-8:]
-	binary.BigEndian.PutUint32(p, uint32(m.LeaderId))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderEpoch))
+	p := codec.LastRun(b, 8)
+	p.PutInt32(0, m.LeaderId)
+	p.PutInt32(4, m.LeaderEpoch)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
@@ -1162,9 +1055,9 @@ func (m *FetchResponseLeaderIdAndEpoch) decode(d *codec.Decoder, b []byte, i int
 	if len(b)-i < 8 {
 		return d.ShortRun(b, i, "LeaderId:4 LeaderEpoch:4")
 	}
-	p := b[i : i+8]
-	m.LeaderId = int32(binary.BigEndian.Uint32(p))
-	m.LeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
+	p := codec.RunAt(b, i, 8)
+	m.LeaderId = p.Int32(0)
+	m.LeaderEpoch = p.Int32(4)
 	i += 8
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
@@ -1179,9 +1072,9 @@ func (m *FetchResponseSnapshotId) isDefault() bool {
 
 func (m *FetchResponseSnapshotId) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
-	p := b[len(b)-12:]
-	binary.BigEndian.PutUint64(p, uint64(m.EndOffset))
-	binary.BigEndian.PutUint32(p[8:], uint32(m.Epoch))
+	p := codec.LastRun(b, 12)
+	p.PutInt64(0, m.EndOffset)
+	p.PutInt32(8, m.Epoch)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
@@ -1190,18 +1083,18 @@ func (m *FetchResponseSnapshotId) decode(d *codec.Decoder, b []byte, i int, vers
 	if len(b)-i < 12 {
 		return d.ShortRun(b, i, "EndOffset:8 Epoch:4")
 	}
-	p := b[i : i+12]
-	m.EndOffset = int64(binary.BigEndian.Uint64(p))
-	m.Epoch = int32(binary.BigEndian.Uint32(p[8:]))
+	p := codec.RunAt(b, i, 12)
+	m.EndOffset = p.Int64(0)
+	m.Epoch = p.Int32(8)
 	i += 12
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *FetchResponseNodeEndpoint) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
+	b = codec.AppendInt32(b, m.NodeId)
 	b = append(e.CompactStringLen(b, len(m.Host), "Host"), m.Host...)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.Port))
+	b = codec.AppendInt32(b, m.Port)
 	b = e.CompactNullString(b, m.Rack, "Rack")
 	return e.UnknownTags(b, m.UnknownTags)
 }
@@ -1210,7 +1103,7 @@ func (m *FetchResponseNodeEndpoint) decode(d *codec.Decoder, b []byte, i int, ve
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "NodeId:4")
 	}
-	m.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
+	m.NodeId = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	i = d.CompactString(b, i, &m.Host, "Host")
@@ -1218,7 +1111,7 @@ func (m *FetchResponseNodeEndpoint) decode(d *codec.Decoder, b []byte, i int, ve
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "Port:4")
 	}
-	m.Port = int32(binary.BigEndian.Uint32(b[i:]))
+	m.Port = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	i = d.CompactNullString(b, i, &m.Rack, "Rack")

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -165,18 +163,24 @@ func (m *FetchSnapshotRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *FetchSnapshotRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *FetchSnapshotRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *FetchSnapshotRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&fetchSnapshotRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs fetchSnapshotRequestSlabs
+	*m = FetchSnapshotRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &fetchSnapshotRequestInfo, version)
 }
@@ -213,15 +217,15 @@ func (m *FetchSnapshotRequestSnapshotId) SetDefaults() { *m = FetchSnapshotReque
 // fetchSnapshotRequestSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type fetchSnapshotRequestSlabs struct {
-	fetchSnapshotRequestPartitionSnapshotList codec.Slab[FetchSnapshotRequestPartitionSnapshot]
+	PartitionSnapshot codec.Slab[FetchSnapshotRequestPartitionSnapshot]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *FetchSnapshotRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 8)
-	p := b[len(b)-8:]
-	binary.BigEndian.PutUint32(p, uint32(m.ReplicaId))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.MaxBytes))
+	p := codec.LastRun(b, 8)
+	p.PutInt32(0, m.ReplicaId)
+	p.PutInt32(4, m.MaxBytes)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -254,52 +258,39 @@ func (m *FetchSnapshotRequest) encodeTags(e *codec.Encoder, b []byte, version in
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *FetchSnapshotRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchSnapshotRequestSlabs) int {
 	m.ReplicaId, i = d.Int32(b, i, "ReplicaId")
 	m.MaxBytes, i = d.Int32(b, i, "MaxBytes")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[FetchSnapshotRequestTopicSnapshot](n, &slabs.fetchSnapshotRequestPartitionSnapshotList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 3, &m.Topics, &slabs.PartitionSnapshot, "Topics")
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
 
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.ClusterId = kwire.NullString{}
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *FetchSnapshotRequest) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchSnapshotRequestSlabs) int {
-	var found [1]bool
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
-			found[0], i = true, t.Start
+			i = t.Start
+			m.ClusterId = kwire.NullString{}
 			i = d.CompactNullString(t.Bytes, i, &m.ClusterId, "ClusterId")
 			t.Done(i, "ClusterId")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
-	}
-
-	if !found[0] {
-		m.ClusterId = kwire.NullString{}
 	}
 	return t.End(d)
 }
@@ -323,11 +314,7 @@ func (m *FetchSnapshotRequestTopicSnapshot) encode(e *codec.Encoder, b []byte, v
 func (m *FetchSnapshotRequestTopicSnapshot) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchSnapshotRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 30, "Partitions") // checks that the input has 30+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.fetchSnapshotRequestPartitionSnapshotList.Make(n, remaining, (len(b)-i)/30)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 30, &m.Partitions, &slabs.PartitionSnapshot, remaining, "Partitions")
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decode(d, b, i, version); i < 0 {
 			return d.InElement(i, "Partitions", j)
@@ -339,12 +326,12 @@ func (m *FetchSnapshotRequestTopicSnapshot) decode(d *codec.Decoder, b []byte, i
 
 func (m *FetchSnapshotRequestPartitionSnapshot) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 8)
-	p := b[len(b)-8:]
-	binary.BigEndian.PutUint32(p, uint32(m.Partition))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.CurrentLeaderEpoch))
+	p := codec.LastRun(b, 8)
+	p.PutInt32(0, m.Partition)
+	p.PutInt32(4, m.CurrentLeaderEpoch)
 
 	b = e.InField(m.SnapshotId.encode(e, b, version), "SnapshotId")
-	b = binary.BigEndian.AppendUint64(b, uint64(m.Position))
+	b = codec.AppendInt64(b, m.Position)
 
 	if m.ReplicaDirectoryId != (kwire.UUID{}) || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
@@ -363,7 +350,7 @@ func (m *FetchSnapshotRequestPartitionSnapshot) encodeTags(e *codec.Encoder, b [
 	var start int
 	if version >= 1 && m.ReplicaDirectoryId != (kwire.UUID{}) {
 		b, start = e.BeginTag(b, 0)
-		b = append(b, m.ReplicaDirectoryId[:]...)
+		b = codec.AppendUUID(b, m.ReplicaDirectoryId)
 		b = e.EndTag(b, start)
 	}
 	// Unknown tags come last, and must be 1 or higher.
@@ -374,9 +361,9 @@ func (m *FetchSnapshotRequestPartitionSnapshot) decode(d *codec.Decoder, b []byt
 	if len(b)-i < 8 {
 		return d.ShortRun(b, i, "Partition:4 CurrentLeaderEpoch:4")
 	}
-	p := b[i : i+8]
-	m.Partition = int32(binary.BigEndian.Uint32(p))
-	m.CurrentLeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
+	p := codec.RunAt(b, i, 8)
+	m.Partition = p.Int32(0)
+	m.CurrentLeaderEpoch = p.Int32(4)
 	i += 8
 
 	i = d.InField(m.SnapshotId.decode(d, b, i, version), "SnapshotId")
@@ -384,21 +371,17 @@ func (m *FetchSnapshotRequestPartitionSnapshot) decode(d *codec.Decoder, b []byt
 	if i < 0 || len(b)-i < 8 {
 		return d.ShortRun(b, i, "Position:8")
 	}
-	m.Position = int64(binary.BigEndian.Uint64(b[i:]))
+	m.Position = codec.RunAt(b, i, 8).Int64(0)
 	i += 8
 
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.ReplicaDirectoryId = kwire.UUID{}
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *FetchSnapshotRequestPartitionSnapshot) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
-	var found [1]bool
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -408,25 +391,21 @@ func (m *FetchSnapshotRequestPartitionSnapshot) decodeTags(d *codec.Decoder, b [
 				t.NotInVersion("ReplicaDirectoryId")
 				continue
 			}
-			found[0], i = true, t.Start
+			i = t.Start
 			m.ReplicaDirectoryId, i = d.UUID(t.Bytes, i, "ReplicaDirectoryId")
 			t.Done(i, "ReplicaDirectoryId")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
-
-	if !found[0] {
-		m.ReplicaDirectoryId = kwire.UUID{}
-	}
 	return t.End(d)
 }
 
 func (m *FetchSnapshotRequestSnapshotId) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
-	p := b[len(b)-12:]
-	binary.BigEndian.PutUint64(p, uint64(m.EndOffset))
-	binary.BigEndian.PutUint32(p[8:], uint32(m.Epoch))
+	p := codec.LastRun(b, 12)
+	p.PutInt64(0, m.EndOffset)
+	p.PutInt32(8, m.Epoch)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
@@ -435,9 +414,9 @@ func (m *FetchSnapshotRequestSnapshotId) decode(d *codec.Decoder, b []byte, i in
 	if len(b)-i < 12 {
 		return d.ShortRun(b, i, "EndOffset:8 Epoch:4")
 	}
-	p := b[i : i+12]
-	m.EndOffset = int64(binary.BigEndian.Uint64(p))
-	m.Epoch = int32(binary.BigEndian.Uint32(p[8:]))
+	p := codec.RunAt(b, i, 12)
+	m.EndOffset = p.Int64(0)
+	m.Epoch = p.Int32(8)
 	i += 12
 
 	return d.UnknownTags(b, i, &m.UnknownTags)

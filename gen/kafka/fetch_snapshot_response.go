@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -221,20 +219,23 @@ func (m *FetchSnapshotResponse) EncodeBuffers(v *kwire.Vector, version int16) ([
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *FetchSnapshotResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *FetchSnapshotResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *FetchSnapshotResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&fetchSnapshotResponseInfo, version, m == nil)
 	}
-	if len(m.Topics) > 0 {
-		m.dropInput()
-	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	var slabs fetchSnapshotResponseSlabs
+	*m = FetchSnapshotResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &fetchSnapshotResponseInfo, version)
 }
@@ -301,16 +302,16 @@ func (m *FetchSnapshotResponseNodeEndpoint) SetDefaults() { *m = FetchSnapshotRe
 // fetchSnapshotResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type fetchSnapshotResponseSlabs struct {
-	fetchSnapshotResponseLeaderIdAndEpochList  codec.Slab[FetchSnapshotResponseLeaderIdAndEpoch]
-	fetchSnapshotResponsePartitionSnapshotList codec.Slab[FetchSnapshotResponsePartitionSnapshot]
+	LeaderIdAndEpoch  codec.Slab[FetchSnapshotResponseLeaderIdAndEpoch]
+	PartitionSnapshot codec.Slab[FetchSnapshotResponsePartitionSnapshot]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *FetchSnapshotResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -357,38 +358,27 @@ func (m *FetchSnapshotResponse) encodeTags(e *codec.Encoder, b []byte, version i
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *FetchSnapshotResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchSnapshotResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[FetchSnapshotResponseTopicSnapshot](n, &slabs.fetchSnapshotResponsePartitionSnapshotList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 3, &m.Topics, &slabs.PartitionSnapshot, "Topics")
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
 
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.NodeEndpoints = nil
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *FetchSnapshotResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchSnapshotResponseSlabs) int {
-	var found [1]bool
-	var n int
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -398,13 +388,10 @@ func (m *FetchSnapshotResponse) decodeTags(d *codec.Decoder, b []byte, i int, ve
 				t.NotInVersion("NodeEndpoints")
 				continue
 			}
-			found[0], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 8, "NodeEndpoints") // checks that the input has 8+ bytes per element
-			d.ExpectTopics(n)
-			if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
-				m.NodeEndpoints = make([]FetchSnapshotResponseNodeEndpoint, n)
-			}
-			m.NodeEndpoints = m.NodeEndpoints[:n]
+			i = t.Start
+			m.NodeEndpoints = nil
+			i = codec.Array(d, t.Bytes, i, codec.Compact, 8, &m.NodeEndpoints, "NodeEndpoints")
+			d.ExpectTopics(len(m.NodeEndpoints))
 			for j := range m.NodeEndpoints {
 				if i = m.NodeEndpoints[j].decode(d, t.Bytes, i, version); i < 0 {
 					return d.InElement(i, "NodeEndpoints", j)
@@ -415,18 +402,7 @@ func (m *FetchSnapshotResponse) decodeTags(d *codec.Decoder, b []byte, i int, ve
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
-
-	if !found[0] {
-		m.NodeEndpoints = nil
-	}
 	return t.End(d)
-}
-
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *FetchSnapshotResponse) dropInput() {
-	for j, list := 0, m.Topics; j < len(list); j++ {
-		list[j].dropInput()
-	}
 }
 
 func (m *FetchSnapshotResponseTopicSnapshot) encode(e *codec.Encoder, b []byte, version int16) []byte {
@@ -448,13 +424,7 @@ func (m *FetchSnapshotResponseTopicSnapshot) encode(e *codec.Encoder, b []byte, 
 func (m *FetchSnapshotResponseTopicSnapshot) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchSnapshotResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 37, "Partitions") // checks that the input has 37+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.fetchSnapshotResponsePartitionSnapshotList.Make(n, remaining, (len(b)-i)/37)
-	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 37, &m.Partitions, &slabs.PartitionSnapshot, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
@@ -465,29 +435,20 @@ func (m *FetchSnapshotResponseTopicSnapshot) decode(d *codec.Decoder, b []byte, 
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *FetchSnapshotResponseTopicSnapshot) dropInput() {
-	for j, list := 0, m.Partitions; j < len(list); j++ {
-		list[j].dropInput()
-	}
-	codec.DropTags(&m.UnknownTags)
-}
-
 func (m *FetchSnapshotResponsePartitionSnapshot) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.Index))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.Index)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = e.InField(m.SnapshotId.encode(e, b, version), "SnapshotId")
 
 	b = codec.Extend(b, 16)
-	p = b[len(b)-16:]
-	binary.BigEndian.PutUint64(p, uint64(m.Size))
-	binary.BigEndian.PutUint64(p[8:], uint64(m.Position))
+	p = codec.LastRun(b, 16)
+	p.PutInt64(0, m.Size)
+	p.PutInt64(8, m.Position)
 
-	b = codec.AppendCompactLen(b, len(m.UnalignedRecords))
-	b = e.Content(b, m.UnalignedRecords)
+	b = e.CompactBytes(b, codec.Compact, m.UnalignedRecords)
 
 	if m.CurrentLeader != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
@@ -519,9 +480,9 @@ func (m *FetchSnapshotResponsePartitionSnapshot) decode(d *codec.Decoder, b []by
 	if len(b)-i < 6 {
 		return d.ShortRun(b, i, "Index:4 ErrorCode:2")
 	}
-	p := b[i : i+6]
-	m.Index = int32(binary.BigEndian.Uint32(p))
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+	p := codec.RunAt(b, i, 6)
+	m.Index = p.Int32(0)
+	m.ErrorCode = p.ErrorCode(4)
 	i += 6
 
 	i = d.InField(m.SnapshotId.decode(d, b, i, version), "SnapshotId")
@@ -529,58 +490,42 @@ func (m *FetchSnapshotResponsePartitionSnapshot) decode(d *codec.Decoder, b []by
 	if i < 0 || len(b)-i < 16 {
 		return d.ShortRun(b, i, "Size:8 Position:8")
 	}
-	p = b[i : i+16]
-	m.Size = int64(binary.BigEndian.Uint64(p))
-	m.Position = int64(binary.BigEndian.Uint64(p[8:]))
+	p = codec.RunAt(b, i, 16)
+	m.Size = p.Int64(0)
+	m.Position = p.Int64(8)
 	i += 16
 
 	i = d.CompactBytes(b, i, codec.Compact, &m.UnalignedRecords, "UnalignedRecords")
 
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.CurrentLeader = nil
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs, remaining)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *FetchSnapshotResponsePartitionSnapshot) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchSnapshotResponseSlabs, remaining int) int {
-	var found [1]bool
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
-			found[0], i = true, t.Start
-			if m.CurrentLeader == nil {
-				m.CurrentLeader = codec.New(&slabs.fetchSnapshotResponseLeaderIdAndEpochList, remaining, (len(b)-i)/9)
-			}
+			i = t.Start
+			m.CurrentLeader = codec.New(d, &slabs.LeaderIdAndEpoch, remaining, len(b)-i, 9)
 			i = d.InField(m.CurrentLeader.decode(d, t.Bytes, i, version), "CurrentLeader")
 			t.Done(i, "CurrentLeader")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
-
-	if !found[0] {
-		m.CurrentLeader = nil
-	}
 	return t.End(d)
-}
-
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *FetchSnapshotResponsePartitionSnapshot) dropInput() {
-	m.UnalignedRecords = nil
-	codec.DropTags(&m.UnknownTags)
 }
 
 func (m *FetchSnapshotResponseSnapshotId) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
-	p := b[len(b)-12:]
-	binary.BigEndian.PutUint64(p, uint64(m.EndOffset))
-	binary.BigEndian.PutUint32(p[8:], uint32(m.Epoch))
+	p := codec.LastRun(b, 12)
+	p.PutInt64(0, m.EndOffset)
+	p.PutInt32(8, m.Epoch)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
@@ -589,9 +534,9 @@ func (m *FetchSnapshotResponseSnapshotId) decode(d *codec.Decoder, b []byte, i i
 	if len(b)-i < 12 {
 		return d.ShortRun(b, i, "EndOffset:8 Epoch:4")
 	}
-	p := b[i : i+12]
-	m.EndOffset = int64(binary.BigEndian.Uint64(p))
-	m.Epoch = int32(binary.BigEndian.Uint32(p[8:]))
+	p := codec.RunAt(b, i, 12)
+	m.EndOffset = p.Int64(0)
+	m.Epoch = p.Int32(8)
 	i += 12
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
@@ -606,9 +551,9 @@ func (m *FetchSnapshotResponseLeaderIdAndEpoch) isDefault() bool {
 
 func (m *FetchSnapshotResponseLeaderIdAndEpoch) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 8)
-	p := b[len(b)-8:]
-	binary.BigEndian.PutUint32(p, uint32(m.LeaderId))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderEpoch))
+	p := codec.LastRun(b, 8)
+	p.PutInt32(0, m.LeaderId)
+	p.PutInt32(4, m.LeaderEpoch)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
@@ -617,18 +562,18 @@ func (m *FetchSnapshotResponseLeaderIdAndEpoch) decode(d *codec.Decoder, b []byt
 	if len(b)-i < 8 {
 		return d.ShortRun(b, i, "LeaderId:4 LeaderEpoch:4")
 	}
-	p := b[i : i+8]
-	m.LeaderId = int32(binary.BigEndian.Uint32(p))
-	m.LeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
+	p := codec.RunAt(b, i, 8)
+	m.LeaderId = p.Int32(0)
+	m.LeaderEpoch = p.Int32(4)
 	i += 8
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *FetchSnapshotResponseNodeEndpoint) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
+	b = codec.AppendInt32(b, m.NodeId)
 	b = append(e.CompactStringLen(b, len(m.Host), "Host"), m.Host...)
-	b = binary.BigEndian.AppendUint16(b, m.Port)
+	b = codec.AppendUint16(b, m.Port)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -636,7 +581,7 @@ func (m *FetchSnapshotResponseNodeEndpoint) decode(d *codec.Decoder, b []byte, i
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "NodeId:4")
 	}
-	m.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
+	m.NodeId = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	i = d.CompactString(b, i, &m.Host, "Host")
@@ -644,7 +589,7 @@ func (m *FetchSnapshotResponseNodeEndpoint) decode(d *codec.Decoder, b []byte, i
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "Port:2")
 	}
-	m.Port = binary.BigEndian.Uint16(b[i:])
+	m.Port = codec.RunAt(b, i, 2).Uint16(0)
 	i += 2
 
 	return d.UnknownTags(b, i, &m.UnknownTags)

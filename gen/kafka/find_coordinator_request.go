@@ -97,17 +97,23 @@ func (m *FindCoordinatorRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *FindCoordinatorRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *FindCoordinatorRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *FindCoordinatorRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&findCoordinatorRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = FindCoordinatorRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &findCoordinatorRequestInfo, version)
 }
@@ -117,7 +123,7 @@ func (m *FindCoordinatorRequest) encode(e *codec.Encoder, b []byte, version int1
 	if version <= 2 { // not flexible
 		b = append(e.ClassicStringLen(b, len(m.Key), "Key"), m.Key...)
 		if version >= 1 {
-			b = append(b, byte(m.KeyType))
+			b = codec.AppendInt8(b, m.KeyType)
 		} else if m.KeyType != 0 {
 			return e.NotInVersion("KeyType")
 		}
@@ -136,7 +142,7 @@ func (m *FindCoordinatorRequest) encode(e *codec.Encoder, b []byte, version int1
 	} else if m.Key != "" {
 		return e.NotInVersion("Key")
 	}
-	b = append(b, byte(m.KeyType))
+	b = codec.AppendInt8(b, m.KeyType)
 	if version >= 4 {
 		b = e.Strings(b, codec.Compact, m.CoordinatorKeys, "CoordinatorKeys")
 	} else if len(m.CoordinatorKeys) != 0 {
@@ -145,24 +151,18 @@ func (m *FindCoordinatorRequest) encode(e *codec.Encoder, b []byte, version int1
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *FindCoordinatorRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 3)
 	if version <= 3 {
 		i = d.String(b, i, form, &m.Key, "Key")
-	} else {
-		m.Key = ""
 	}
 	if version >= 1 {
 		m.KeyType, i = d.Int8(b, i, "KeyType")
-	} else {
-		m.KeyType = 0
 	}
 	if version >= 4 {
 		i = d.Strings(b, i, codec.Compact, &m.CoordinatorKeys, nil, 1, "CoordinatorKeys")
-	} else {
-		m.CoordinatorKeys = nil
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -178,17 +176,23 @@ func (m *FindCoordinatorResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *FindCoordinatorResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *FindCoordinatorResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *FindCoordinatorResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&findCoordinatorResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = FindCoordinatorResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &findCoordinatorResponseInfo, version)
 }
@@ -212,15 +216,15 @@ func (m *FindCoordinatorResponseCoordinator) SetDefaults() {
 func (m *FindCoordinatorResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 2 { // not flexible
 		if version >= 1 {
-			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+			b = codec.AppendInt32(b, m.ThrottleTimeMs)
 		}
-		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendErrorCode(b, m.ErrorCode)
 		if version >= 1 {
 			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 		}
-		b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
+		b = codec.AppendInt32(b, m.NodeId)
 		b = append(e.ClassicStringLen(b, len(m.Host), "Host"), m.Host...)
-		b = binary.BigEndian.AppendUint32(b, uint32(m.Port))
+		b = codec.AppendInt32(b, m.Port)
 		if len(m.Coordinators) != 0 {
 			return e.NotInVersion("Coordinators")
 		}
@@ -231,14 +235,14 @@ func (m *FindCoordinatorResponse) encode(e *codec.Encoder, b []byte, version int
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	if version <= 3 {
-		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendErrorCode(b, m.ErrorCode)
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
-		b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
+		b = codec.AppendInt32(b, m.NodeId)
 		b = append(e.CompactStringLen(b, len(m.Host), "Host"), m.Host...)
-		b = binary.BigEndian.AppendUint32(b, uint32(m.Port))
+		b = codec.AppendInt32(b, m.Port)
 		if len(m.Coordinators) != 0 {
 			return e.NotInVersion("Coordinators")
 		}
@@ -263,13 +267,13 @@ func (m *FindCoordinatorResponse) encode(e *codec.Encoder, b []byte, version int
 		for j, list := 0, m.Coordinators; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.CompactStringLen(b, len(elem.Key), "Key"), elem.Key...)
-			b = binary.BigEndian.AppendUint32(b, uint32(elem.NodeId))
+			b = codec.AppendInt32(b, elem.NodeId)
 			b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
 
 			b = codec.Extend(b, 6)
-			p := b[len(b)-6:]
-			binary.BigEndian.PutUint32(p, uint32(elem.Port))
-			binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+			p := codec.LastRun(b, 6)
+			p.PutInt32(0, elem.Port)
+			p.PutErrorCode(4, elem.ErrorCode)
 
 			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 			b = e.UnknownTags(b, elem.UnknownTags)
@@ -282,20 +286,15 @@ func (m *FindCoordinatorResponse) encode(e *codec.Encoder, b []byte, version int
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *FindCoordinatorResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 3)
-	var n int
 	if version >= 1 {
 		m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	} else {
-		m.ThrottleTimeMs = 0
 	}
 	if version <= 3 {
 		m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-	} else {
-		m.ErrorCode = 0
 	}
 	if version >= 1 && version <= 3 {
 		i = d.NullString(b, i, form, &m.ErrorMessage, "ErrorMessage")
@@ -307,17 +306,8 @@ func (m *FindCoordinatorResponse) decode(d *codec.Decoder, b []byte, i int, vers
 		m.NodeId, i = d.Int32(b, i, "NodeId")
 		i = d.String(b, i, form, &m.Host, "Host")
 		m.Port, i = d.Int32(b, i, "Port")
-		m.Coordinators = nil
 	} else {
-		m.NodeId = 0
-		m.Host = ""
-		m.Port = 0
-
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "Coordinators") // checks that the input has 14+ bytes per element
-		if n > cap(m.Coordinators) || m.Coordinators == nil {
-			m.Coordinators = make([]FindCoordinatorResponseCoordinator, n)
-		}
-		m.Coordinators = m.Coordinators[:n]
+		i = codec.Array(d, b, i, codec.Compact, 14, &m.Coordinators, "Coordinators")
 		for j, list := 0, m.Coordinators; j < len(list); j++ {
 			elem := &list[j]
 			i = d.CompactString(b, i, &elem.Key, "Key")
@@ -325,7 +315,7 @@ func (m *FindCoordinatorResponse) decode(d *codec.Decoder, b []byte, i int, vers
 			if i < 0 || len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "NodeId:4"), "Coordinators", j)
 			}
-			elem.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
+			elem.NodeId = codec.RunAt(b, i, 4).Int32(0)
 			i += 4
 
 			i = d.CompactString(b, i, &elem.Host, "Host")
@@ -333,13 +323,13 @@ func (m *FindCoordinatorResponse) decode(d *codec.Decoder, b []byte, i int, vers
 			if i < 0 || len(b)-i < 6 {
 				return d.InElement(d.ShortRun(b, i, "Port:4 ErrorCode:2"), "Coordinators", j)
 			}
-			p := b[i : i+6]
-			elem.Port = int32(binary.BigEndian.Uint32(p))
-			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+			p := codec.RunAt(b, i, 6)
+			elem.Port = p.Int32(0)
+			elem.ErrorCode = p.ErrorCode(4)
 			i += 6
 
 			i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Coordinators", j)

@@ -71,27 +71,33 @@ func (m *GetTelemetrySubscriptionsRequest) EncodedSize(version int16) (int, erro
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *GetTelemetrySubscriptionsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *GetTelemetrySubscriptionsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *GetTelemetrySubscriptionsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&getTelemetrySubscriptionsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = GetTelemetrySubscriptionsRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &getTelemetrySubscriptionsRequestInfo, version)
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *GetTelemetrySubscriptionsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.ClientInstanceId[:]...)
+	b = codec.AppendUUID(b, m.ClientInstanceId)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *GetTelemetrySubscriptionsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ClientInstanceId, i = d.UUID(b, i, "ClientInstanceId")

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -106,17 +104,23 @@ func (m *GetTelemetrySubscriptionsResponse) EncodedSize(version int16) (int, err
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *GetTelemetrySubscriptionsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *GetTelemetrySubscriptionsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *GetTelemetrySubscriptionsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&getTelemetrySubscriptionsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = GetTelemetrySubscriptionsResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &getTelemetrySubscriptionsResponseInfo, version)
 }
@@ -124,25 +128,25 @@ func (m *GetTelemetrySubscriptionsResponse) DecodeWith(src []byte, version int16
 // encode appends m to b, and records the first error in e.
 func (m *GetTelemetrySubscriptionsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 26)
-	p := b[len(b)-26:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	copy(p[6:], m.ClientInstanceId[:])
-	binary.BigEndian.PutUint32(p[22:], uint32(m.SubscriptionId))
+	p := codec.LastRun(b, 26)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
+	p.PutUUID(6, m.ClientInstanceId)
+	p.PutInt32(22, m.SubscriptionId)
 
 	b = codec.AppendInts(b, codec.Compact, m.AcceptedCompressionTypes)
 
 	b = codec.Extend(b, 9)
-	p = b[len(b)-9:]
-	binary.BigEndian.PutUint32(p, uint32(m.PushIntervalMs))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.TelemetryMaxBytes))
-	p[8] = codec.BoolByte(m.DeltaTemporality)
+	p = codec.LastRun(b, 9)
+	p.PutInt32(0, m.PushIntervalMs)
+	p.PutInt32(4, m.TelemetryMaxBytes)
+	p.PutBool(8, m.DeltaTemporality)
 
 	b = e.Strings(b, codec.Compact, m.RequestedMetrics, "RequestedMetrics")
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *GetTelemetrySubscriptionsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")

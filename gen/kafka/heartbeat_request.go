@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -88,17 +86,23 @@ func (m *HeartbeatRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *HeartbeatRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *HeartbeatRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *HeartbeatRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&heartbeatRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = HeartbeatRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &heartbeatRequestInfo, version)
 }
@@ -107,7 +111,7 @@ func (m *HeartbeatRequest) DecodeWith(src []byte, version int16, flags kwire.Dec
 func (m *HeartbeatRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 3 { // not flexible
 		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
-		b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationId))
+		b = codec.AppendInt32(b, m.GenerationId)
 		b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 		if version >= 3 {
 			b = e.ClassicNullString(b, m.GroupInstanceId, "GroupInstanceId")
@@ -122,13 +126,13 @@ func (m *HeartbeatRequest) encode(e *codec.Encoder, b []byte, version int16) []b
 
 	// From here on, the version is flexible.
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationId))
+	b = codec.AppendInt32(b, m.GenerationId)
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 	b = e.CompactNullString(b, m.GroupInstanceId, "GroupInstanceId")
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *HeartbeatRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 4)
@@ -137,8 +141,6 @@ func (m *HeartbeatRequest) decode(d *codec.Decoder, b []byte, i int, version int
 	i = d.String(b, i, form, &m.MemberId, "MemberId")
 	if version >= 3 {
 		i = d.NullString(b, i, form, &m.GroupInstanceId, "GroupInstanceId")
-	} else {
-		m.GroupInstanceId = kwire.NullString{}
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

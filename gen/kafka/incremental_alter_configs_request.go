@@ -147,18 +147,24 @@ func (m *IncrementalAlterConfigsRequest) EncodedSize(version int16) (int, error)
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *IncrementalAlterConfigsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *IncrementalAlterConfigsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *IncrementalAlterConfigsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&incrementalAlterConfigsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs incrementalAlterConfigsRequestSlabs
+	*m = IncrementalAlterConfigsRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &incrementalAlterConfigsRequestInfo, version)
 }
@@ -205,7 +211,7 @@ func (m *IncrementalAlterConfigsRequestAlterableConfig) SetDefaults() {
 // incrementalAlterConfigsRequestSlabs batches the allocations of nested
 // slices. See [codec.Slab].
 type incrementalAlterConfigsRequestSlabs struct {
-	incrementalAlterConfigsRequestAlterableConfigList codec.Slab[IncrementalAlterConfigsRequestAlterableConfig]
+	AlterableConfig codec.Slab[IncrementalAlterConfigsRequestAlterableConfig]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -218,7 +224,7 @@ func (m *IncrementalAlterConfigsRequest) encode(e *codec.Encoder, b []byte, vers
 			}
 		}
 
-		b = append(b, codec.BoolByte(m.ValidateOnly))
+		b = codec.AppendBool(b, m.ValidateOnly)
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
@@ -233,21 +239,15 @@ func (m *IncrementalAlterConfigsRequest) encode(e *codec.Encoder, b []byte, vers
 		}
 	}
 
-	b = append(b, codec.BoolByte(m.ValidateOnly))
+	b = codec.AppendBool(b, m.ValidateOnly)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *IncrementalAlterConfigsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *incrementalAlterConfigsRequestSlabs) int {
 	form := codec.FormOf(version >= 1)
-	n, i := d.ArrayLen(b, i, form, 4, "Resources") // checks that the input has 4+ bytes per element
-	if n > cap(m.Resources) || m.Resources == nil {
-		m.Resources = codec.MakeOuter[IncrementalAlterConfigsRequestAlterConfigsResource](n, &slabs.incrementalAlterConfigsRequestAlterableConfigList)
-	} else if n > len(m.Resources) {
-		clear(m.Resources[len(m.Resources):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Resources = m.Resources[:n]
+	i = codec.OuterArray(d, b, i, form, 4, &m.Resources, &slabs.AlterableConfig, "Resources")
 	if version == 0 { // not flexible
 		for j := range m.Resources {
 			if i = m.Resources[j].decodeClassic(d, b, i, version, slabs, len(m.Resources)-j); i < 0 {
@@ -268,7 +268,7 @@ func (m *IncrementalAlterConfigsRequest) decode(d *codec.Decoder, b []byte, i in
 
 // encodeClassic is for versions before 1.
 func (m *IncrementalAlterConfigsRequestAlterConfigsResource) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, byte(m.ResourceType))
+	b = codec.AppendInt8(b, m.ResourceType)
 	b = append(e.ClassicStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
 
 	b = codec.AppendClassicLen(b, len(m.Configs))
@@ -278,7 +278,7 @@ func (m *IncrementalAlterConfigsRequestAlterConfigsResource) encodeClassic(e *co
 	for j, list := 0, m.Configs; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.ClassicStringLen(b, len(elem.Name), "Name"), elem.Name...)
-		b = append(b, byte(elem.ConfigOperation))
+		b = codec.AppendInt8(b, elem.ConfigOperation)
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value)
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Configs", j)
@@ -299,16 +299,12 @@ func (m *IncrementalAlterConfigsRequestAlterConfigsResource) decodeClassic(d *co
 	if len(b)-i < 1 {
 		return d.ShortRun(b, i, "ResourceType:1")
 	}
-	m.ResourceType = int8(b[i])
+	m.ResourceType = codec.RunAt(b, i, 1).Int8(0)
 	i++
 
 	i = d.ClassicString(b, i, &m.ResourceName, "ResourceName")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 5, "Configs") // checks that the input has 5+ bytes per element
-	if n > cap(m.Configs) || m.Configs == nil {
-		m.Configs = slabs.incrementalAlterConfigsRequestAlterableConfigList.Make(n, remaining, (len(b)-i)/5)
-	}
-	m.Configs = m.Configs[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 5, &m.Configs, &slabs.AlterableConfig, remaining, "Configs")
 	for j, list := 0, m.Configs; j < len(list); j++ {
 		elem := &list[j]
 		i = d.ClassicString(b, i, &elem.Name, "Name")
@@ -316,23 +312,21 @@ func (m *IncrementalAlterConfigsRequestAlterConfigsResource) decodeClassic(d *co
 		if i < 0 || len(b)-i < 1 {
 			return d.InElement(d.ShortRun(b, i, "ConfigOperation:1"), "Configs", j)
 		}
-		elem.ConfigOperation = int8(b[i])
+		elem.ConfigOperation = codec.RunAt(b, i, 1).Int8(0)
 		i++
 
 		i = d.ClassicNullString(b, i, &elem.Value, "Value")
-		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Configs", j)
 		}
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
 // encodeFlexible is for version 1 and later.
 func (m *IncrementalAlterConfigsRequestAlterConfigsResource) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, byte(m.ResourceType))
+	b = codec.AppendInt8(b, m.ResourceType)
 	b = append(e.CompactStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
 
 	b = codec.AppendCompactLen(b, len(m.Configs))
@@ -342,7 +336,7 @@ func (m *IncrementalAlterConfigsRequestAlterConfigsResource) encodeFlexible(e *c
 	for j, list := 0, m.Configs; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
-		b = append(b, byte(elem.ConfigOperation))
+		b = codec.AppendInt8(b, elem.ConfigOperation)
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -358,16 +352,12 @@ func (m *IncrementalAlterConfigsRequestAlterConfigsResource) decodeFlexible(d *c
 	if len(b)-i < 1 {
 		return d.ShortRun(b, i, "ResourceType:1")
 	}
-	m.ResourceType = int8(b[i])
+	m.ResourceType = codec.RunAt(b, i, 1).Int8(0)
 	i++
 
 	i = d.CompactString(b, i, &m.ResourceName, "ResourceName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 4, "Configs") // checks that the input has 4+ bytes per element
-	if n > cap(m.Configs) || m.Configs == nil {
-		m.Configs = slabs.incrementalAlterConfigsRequestAlterableConfigList.Make(n, remaining, (len(b)-i)/4)
-	}
-	m.Configs = m.Configs[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 4, &m.Configs, &slabs.AlterableConfig, remaining, "Configs")
 	for j, list := 0, m.Configs; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
@@ -375,11 +365,11 @@ func (m *IncrementalAlterConfigsRequestAlterConfigsResource) decodeFlexible(d *c
 		if i < 0 || len(b)-i < 1 {
 			return d.InElement(d.ShortRun(b, i, "ConfigOperation:1"), "Configs", j)
 		}
-		elem.ConfigOperation = int8(b[i])
+		elem.ConfigOperation = codec.RunAt(b, i, 1).Int8(0)
 		i++
 
 		i = d.CompactNullString(b, i, &elem.Value, "Value")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Configs", j)

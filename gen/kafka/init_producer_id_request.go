@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -148,17 +146,23 @@ func (m *InitProducerIdRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *InitProducerIdRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *InitProducerIdRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *InitProducerIdRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&initProducerIdRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
+	*m = InitProducerIdRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &initProducerIdRequestInfo, version)
 }
@@ -167,7 +171,7 @@ func (m *InitProducerIdRequest) DecodeWith(src []byte, version int16, flags kwir
 func (m *InitProducerIdRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 1 { // not flexible
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.TransactionalId), "TransactionalId"), m.TransactionalId)
-		b = binary.BigEndian.AppendUint32(b, uint32(m.TransactionTimeoutMs))
+		b = codec.AppendInt32(b, m.TransactionTimeoutMs)
 		if m.ProducerId != -1 {
 			return e.NotInVersionWithDefault("ProducerId", "-1")
 		}
@@ -188,13 +192,13 @@ func (m *InitProducerIdRequest) encode(e *codec.Encoder, b []byte, version int16
 
 	// From here on, the version is flexible.
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.TransactionalId), "TransactionalId"), m.TransactionalId)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.TransactionTimeoutMs))
+	b = codec.AppendInt32(b, m.TransactionTimeoutMs)
 
 	if version >= 3 {
 		b = codec.Extend(b, 10)
-		p := b[len(b)-10:]
-		binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
-		binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
+		p := codec.LastRun(b, 10)
+		p.PutInt64(0, m.ProducerId)
+		p.PutInt16(8, m.ProducerEpoch)
 	} else {
 		if m.ProducerId != -1 {
 			return e.NotInVersionWithDefault("ProducerId", "-1")
@@ -206,9 +210,9 @@ func (m *InitProducerIdRequest) encode(e *codec.Encoder, b []byte, version int16
 
 	if version >= 6 {
 		b = codec.Extend(b, 2)
-		p := b[len(b)-2:]
-		p[0] = codec.BoolByte(m.Enable2Pc)
-		p[1] = codec.BoolByte(m.KeepPreparedTxn)
+		p := codec.LastRun(b, 2)
+		p.PutBool(0, m.Enable2Pc)
+		p.PutBool(1, m.KeepPreparedTxn)
 	} else {
 		if m.Enable2Pc {
 			return e.NotInVersion("Enable2Pc")
@@ -221,7 +225,7 @@ func (m *InitProducerIdRequest) encode(e *codec.Encoder, b []byte, version int16
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *InitProducerIdRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
@@ -237,9 +241,6 @@ func (m *InitProducerIdRequest) decode(d *codec.Decoder, b []byte, i int, versio
 	if version >= 6 {
 		m.Enable2Pc, i = d.Bool(b, i, "Enable2Pc")
 		m.KeepPreparedTxn, i = d.Bool(b, i, "KeepPreparedTxn")
-	} else {
-		m.Enable2Pc = false
-		m.KeepPreparedTxn = false
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -118,16 +116,22 @@ func (m *InitProducerIdResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *InitProducerIdResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *InitProducerIdResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *InitProducerIdResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&initProducerIdResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = InitProducerIdResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &initProducerIdResponseInfo, version)
 }
@@ -136,11 +140,11 @@ func (m *InitProducerIdResponse) DecodeWith(src []byte, version int16, flags kwi
 func (m *InitProducerIdResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 1 { // not flexible
 		b = codec.Extend(b, 16)
-		p := b[len(b)-16:]
-		binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-		binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-		binary.BigEndian.PutUint64(p[6:], uint64(m.ProducerId))
-		binary.BigEndian.PutUint16(p[14:], uint16(m.ProducerEpoch))
+		p := codec.LastRun(b, 16)
+		p.PutInt32(0, m.ThrottleTimeMs)
+		p.PutErrorCode(4, m.ErrorCode)
+		p.PutInt64(6, m.ProducerId)
+		p.PutInt16(14, m.ProducerEpoch)
 
 		if m.OngoingTxnProducerId != -1 {
 			return e.NotInVersionWithDefault("OngoingTxnProducerId", "-1")
@@ -156,17 +160,17 @@ func (m *InitProducerIdResponse) encode(e *codec.Encoder, b []byte, version int1
 
 	// From here on, the version is flexible.
 	b = codec.Extend(b, 16)
-	p := b[len(b)-16:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	binary.BigEndian.PutUint64(p[6:], uint64(m.ProducerId))
-	binary.BigEndian.PutUint16(p[14:], uint16(m.ProducerEpoch))
+	p := codec.LastRun(b, 16)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
+	p.PutInt64(6, m.ProducerId)
+	p.PutInt16(14, m.ProducerEpoch)
 
 	if version >= 6 {
 		b = codec.Extend(b, 10)
-		p = b[len(b)-10:]
-		binary.BigEndian.PutUint64(p, uint64(m.OngoingTxnProducerId))
-		binary.BigEndian.PutUint16(p[8:], uint16(m.OngoingTxnProducerEpoch))
+		p = codec.LastRun(b, 10)
+		p.PutInt64(0, m.OngoingTxnProducerId)
+		p.PutInt16(8, m.OngoingTxnProducerEpoch)
 	} else {
 		if m.OngoingTxnProducerId != -1 {
 			return e.NotInVersionWithDefault("OngoingTxnProducerId", "-1")
@@ -179,7 +183,7 @@ func (m *InitProducerIdResponse) encode(e *codec.Encoder, b []byte, version int1
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *InitProducerIdResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)

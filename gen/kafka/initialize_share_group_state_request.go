@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -116,18 +114,24 @@ func (m *InitializeShareGroupStateRequest) EncodedSize(version int16) (int, erro
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *InitializeShareGroupStateRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *InitializeShareGroupStateRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *InitializeShareGroupStateRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&initializeShareGroupStateRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
 	var slabs initializeShareGroupStateRequestSlabs
+	*m = InitializeShareGroupStateRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &initializeShareGroupStateRequestInfo, version)
 }
@@ -159,7 +163,7 @@ func (m *InitializeShareGroupStateRequestPartitionData) SetDefaults() {
 // initializeShareGroupStateRequestSlabs batches the allocations of nested
 // slices. See [codec.Slab].
 type initializeShareGroupStateRequestSlabs struct {
-	initializeShareGroupStateRequestPartitionDataList codec.Slab[InitializeShareGroupStateRequestPartitionData]
+	PartitionData codec.Slab[InitializeShareGroupStateRequestPartitionData]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -179,18 +183,12 @@ func (m *InitializeShareGroupStateRequest) encode(e *codec.Encoder, b []byte, ve
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *InitializeShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *initializeShareGroupStateRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[InitializeShareGroupStateRequestInitializeStateData](n, &slabs.initializeShareGroupStateRequestPartitionDataList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 18, &m.Topics, &slabs.PartitionData, "Topics")
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 			return d.InElement(i, "Topics", j)
@@ -201,16 +199,16 @@ func (m *InitializeShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i 
 }
 
 func (m *InitializeShareGroupStateRequestInitializeStateData) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 16)
-		p := b[len(b)-16:]
-		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
-		binary.BigEndian.PutUint32(p[4:], uint32(elem.StateEpoch))
-		binary.BigEndian.PutUint64(p[8:], uint64(elem.StartOffset))
+		p := codec.LastRun(b, 16)
+		p.PutInt32(0, elem.Partition)
+		p.PutInt32(4, elem.StateEpoch)
+		p.PutInt64(8, elem.StartOffset)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -226,26 +224,22 @@ func (m *InitializeShareGroupStateRequestInitializeStateData) decode(d *codec.De
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
-	m.TopicId = kwire.UUID(b[i:])
+	m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 17, "Partitions") // checks that the input has 17+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.initializeShareGroupStateRequestPartitionDataList.Make(n, remaining, (len(b)-i)/17)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 17, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
 			return d.InElement(d.ShortRun(b, i, "Partition:4 StateEpoch:4 StartOffset:8"), "Partitions", j)
 		}
-		p := b[i : i+16]
-		elem.Partition = int32(binary.BigEndian.Uint32(p))
-		elem.StateEpoch = int32(binary.BigEndian.Uint32(p[4:]))
-		elem.StartOffset = int64(binary.BigEndian.Uint64(p[8:]))
+		p := codec.RunAt(b, i, 16)
+		elem.Partition = p.Int32(0)
+		elem.StateEpoch = p.Int32(4)
+		elem.StartOffset = p.Int64(8)
 		i += 16
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

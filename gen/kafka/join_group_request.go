@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -181,19 +179,22 @@ func (m *JoinGroupRequest) EncodeBuffers(v *kwire.Vector, version int16) ([][]by
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *JoinGroupRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *JoinGroupRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *JoinGroupRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 9 {
 		return codec.Unsupported(&joinGroupRequestInfo, version, m == nil)
 	}
-	if len(m.Protocols) > 0 {
-		m.dropInput()
-	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = JoinGroupRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &joinGroupRequestInfo, version)
 }
@@ -209,9 +210,9 @@ func (m *JoinGroupRequestProtocol) SetDefaults() { *m = JoinGroupRequestProtocol
 func (m *JoinGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 5 { // not flexible
 		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
-		b = binary.BigEndian.AppendUint32(b, uint32(m.SessionTimeoutMs))
+		b = codec.AppendInt32(b, m.SessionTimeoutMs)
 		if version >= 1 {
-			b = binary.BigEndian.AppendUint32(b, uint32(m.RebalanceTimeoutMs))
+			b = codec.AppendInt32(b, m.RebalanceTimeoutMs)
 		}
 		b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 		if version >= 5 {
@@ -248,9 +249,9 @@ func (m *JoinGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []b
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 
 	b = codec.Extend(b, 8)
-	p := b[len(b)-8:]
-	binary.BigEndian.PutUint32(p, uint32(m.SessionTimeoutMs))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.RebalanceTimeoutMs))
+	p := codec.LastRun(b, 8)
+	p.PutInt32(0, m.SessionTimeoutMs)
+	p.PutInt32(4, m.RebalanceTimeoutMs)
 
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 	b = e.CompactNullString(b, m.GroupInstanceId, "GroupInstanceId")
@@ -263,8 +264,7 @@ func (m *JoinGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []b
 	for j, list := 0, m.Protocols; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
-		b = codec.AppendCompactLen(b, len(elem.Metadata))
-		b = e.Content(b, elem.Metadata)
+		b = e.CompactBytes(b, codec.Compact, elem.Metadata)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Protocols", j)
@@ -277,7 +277,7 @@ func (m *JoinGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []b
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *JoinGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 6)
@@ -291,22 +291,15 @@ func (m *JoinGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int
 	i = d.String(b, i, form, &m.MemberId, "MemberId")
 	if version >= 5 {
 		i = d.NullString(b, i, form, &m.GroupInstanceId, "GroupInstanceId")
-	} else {
-		m.GroupInstanceId = kwire.NullString{}
 	}
 	i = d.String(b, i, form, &m.ProtocolType, "ProtocolType")
 
-	n, i := d.ArrayLen(b, i, form, 3, "Protocols") // checks that the input has 3+ bytes per element
-	if n > cap(m.Protocols) || m.Protocols == nil {
-		m.Protocols = make([]JoinGroupRequestProtocol, n)
-	}
-	m.Protocols = m.Protocols[:n]
+	i = codec.Array(d, b, i, form, 3, &m.Protocols, "Protocols")
 	if version <= 5 { // not flexible
 		for j, list := 0, m.Protocols; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.Name, "Name")
 			i = d.ClassicBytes(b, i, codec.Classic, &elem.Metadata, "Metadata")
-			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Protocols", j)
 			}
@@ -316,7 +309,7 @@ func (m *JoinGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int
 			elem := &list[j]
 			i = d.CompactString(b, i, &elem.Name, "Name")
 			i = d.CompactBytes(b, i, codec.Compact, &elem.Metadata, "Metadata")
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Protocols", j)
@@ -326,21 +319,6 @@ func (m *JoinGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int
 
 	if version >= 8 {
 		i = d.CompactNullString(b, i, &m.Reason, "Reason")
-	} else {
-		m.Reason = kwire.NullString{}
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *JoinGroupRequest) dropInput() {
-	for j, list := 0, m.Protocols; j < len(list); j++ {
-		list[j].dropInput()
-	}
-}
-
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *JoinGroupRequestProtocol) dropInput() {
-	m.Metadata = nil
-	codec.DropTags(&m.UnknownTags)
 }

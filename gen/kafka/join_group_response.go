@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -178,19 +176,22 @@ func (m *JoinGroupResponse) EncodeBuffers(v *kwire.Vector, version int16) ([][]b
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *JoinGroupResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *JoinGroupResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *JoinGroupResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 9 {
 		return codec.Unsupported(&joinGroupResponseInfo, version, m == nil)
 	}
-	if len(m.Members) > 0 {
-		m.dropInput()
-	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = JoinGroupResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &joinGroupResponseInfo, version)
 }
@@ -206,13 +207,13 @@ func (m *JoinGroupResponseMember) SetDefaults() { *m = JoinGroupResponseMember{}
 func (m *JoinGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 5 { // not flexible
 		if version >= 2 {
-			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+			b = codec.AppendInt32(b, m.ThrottleTimeMs)
 		}
 
 		b = codec.Extend(b, 6)
-		p := b[len(b)-6:]
-		binary.BigEndian.PutUint16(p, uint16(m.ErrorCode))
-		binary.BigEndian.PutUint32(p[2:], uint32(m.GenerationId))
+		p := codec.LastRun(b, 6)
+		p.PutErrorCode(0, m.ErrorCode)
+		p.PutInt32(2, m.GenerationId)
 
 		if !m.ProtocolName.Valid {
 			return e.NotNullable("ProtocolName")
@@ -252,10 +253,10 @@ func (m *JoinGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []
 
 	// From here on, the version is flexible.
 	b = codec.Extend(b, 10)
-	p := b[len(b)-10:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	binary.BigEndian.PutUint32(p[6:], uint32(m.GenerationId))
+	p := codec.LastRun(b, 10)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
+	p.PutInt32(6, m.GenerationId)
 
 	if version >= 7 {
 		b = e.CompactNullString(b, m.ProtocolType, "ProtocolType")
@@ -268,7 +269,7 @@ func (m *JoinGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []
 	}
 	b = append(e.CompactStringLen(b, len(m.Leader), "Leader"), m.Leader...)
 	if version >= 9 {
-		b = append(b, codec.BoolByte(m.SkipAssignment))
+		b = codec.AppendBool(b, m.SkipAssignment)
 	} else if m.SkipAssignment {
 		return e.NotInVersion("SkipAssignment")
 	}
@@ -282,8 +283,7 @@ func (m *JoinGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
 		b = e.CompactNullString(b, elem.GroupInstanceId, "GroupInstanceId")
-		b = codec.AppendCompactLen(b, len(elem.Metadata))
-		b = e.Content(b, elem.Metadata)
+		b = e.CompactBytes(b, codec.Compact, elem.Metadata)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Members", j)
@@ -293,14 +293,12 @@ func (m *JoinGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *JoinGroupResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 6)
 	if version >= 2 {
 		m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	} else {
-		m.ThrottleTimeMs = 0
 	}
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	m.GenerationId, i = d.Int32(b, i, "GenerationId")
@@ -308,33 +306,23 @@ func (m *JoinGroupResponse) decode(d *codec.Decoder, b []byte, i int, version in
 		i = d.CompactNullString(b, i, &m.ProtocolType, "ProtocolType")
 		i = d.CompactNullString(b, i, &m.ProtocolName, "ProtocolName")
 	} else {
-		m.ProtocolType = kwire.NullString{}
 		i = d.ValidString(b, i, form, &m.ProtocolName, "ProtocolName")
 	}
 	i = d.String(b, i, form, &m.Leader, "Leader")
 	if version >= 9 {
 		m.SkipAssignment, i = d.Bool(b, i, "SkipAssignment")
-	} else {
-		m.SkipAssignment = false
 	}
 	i = d.String(b, i, form, &m.MemberId, "MemberId")
 
-	n, i := d.ArrayLen(b, i, form, 4, "Members") // checks that the input has 4+ bytes per element
-	if n > cap(m.Members) || m.Members == nil {
-		m.Members = make([]JoinGroupResponseMember, n)
-	}
-	m.Members = m.Members[:n]
+	i = codec.Array(d, b, i, form, 4, &m.Members, "Members")
 	if version <= 5 { // not flexible
 		for j, list := 0, m.Members; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.MemberId, "MemberId")
 			if version >= 5 {
 				i = d.ClassicNullString(b, i, &elem.GroupInstanceId, "GroupInstanceId")
-			} else {
-				elem.GroupInstanceId = kwire.NullString{}
 			}
 			i = d.ClassicBytes(b, i, codec.Classic, &elem.Metadata, "Metadata")
-			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Members", j)
 			}
@@ -345,7 +333,7 @@ func (m *JoinGroupResponse) decode(d *codec.Decoder, b []byte, i int, version in
 			i = d.CompactString(b, i, &elem.MemberId, "MemberId")
 			i = d.CompactNullString(b, i, &elem.GroupInstanceId, "GroupInstanceId")
 			i = d.CompactBytes(b, i, codec.Compact, &elem.Metadata, "Metadata")
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Members", j)
@@ -354,17 +342,4 @@ func (m *JoinGroupResponse) decode(d *codec.Decoder, b []byte, i int, version in
 	}
 
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *JoinGroupResponse) dropInput() {
-	for j, list := 0, m.Members; j < len(list); j++ {
-		list[j].dropInput()
-	}
-}
-
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *JoinGroupResponseMember) dropInput() {
-	m.Metadata = nil
-	codec.DropTags(&m.UnknownTags)
 }

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -64,16 +62,22 @@ func (m *KRaftVersionRecord) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *KRaftVersionRecord) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *KRaftVersionRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *KRaftVersionRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&kRaftVersionRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = KRaftVersionRecord{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &kRaftVersionRecordInfo, version)
 }
@@ -81,14 +85,14 @@ func (m *KRaftVersionRecord) DecodeWith(src []byte, version int16, flags kwire.D
 // encode appends m to b, and records the first error in e.
 func (m *KRaftVersionRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 4)
-	p := b[len(b)-4:]
-	binary.BigEndian.PutUint16(p, uint16(m.Version))
-	binary.BigEndian.PutUint16(p[2:], uint16(m.KRaftVersion))
+	p := codec.LastRun(b, 4)
+	p.PutInt16(0, m.Version)
+	p.PutInt16(2, m.KRaftVersion)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *KRaftVersionRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Version, i = d.Int16(b, i, "Version")

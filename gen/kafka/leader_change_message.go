@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -93,16 +91,22 @@ func (m *LeaderChangeMessage) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *LeaderChangeMessage) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *LeaderChangeMessage) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *LeaderChangeMessage) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&leaderChangeMessageInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = LeaderChangeMessage{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &leaderChangeMessageInfo, version)
 }
@@ -117,9 +121,9 @@ func (m *LeaderChangeMessageVoter) SetDefaults() { *m = LeaderChangeMessageVoter
 // encode appends m to b, and records the first error in e.
 func (m *LeaderChangeMessage) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint16(p, uint16(m.Version))
-	binary.BigEndian.PutUint32(p[2:], uint32(m.LeaderId))
+	p := codec.LastRun(b, 6)
+	p.PutInt16(0, m.Version)
+	p.PutInt32(2, m.LeaderId)
 
 	b = codec.AppendCompactLen(b, len(m.Voters))
 	for j := range m.Voters {
@@ -138,28 +142,20 @@ func (m *LeaderChangeMessage) encode(e *codec.Encoder, b []byte, version int16) 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *LeaderChangeMessage) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Version, i = d.Int16(b, i, "Version")
 	m.LeaderId, i = d.Int32(b, i, "LeaderId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Voters") // checks that the input has 5+ bytes per element
-	if n > cap(m.Voters) || m.Voters == nil {
-		m.Voters = make([]LeaderChangeMessageVoter, n)
-	}
-	m.Voters = m.Voters[:n]
+	i = codec.Array(d, b, i, codec.Compact, 5, &m.Voters, "Voters")
 	for j := range m.Voters {
 		if i = m.Voters[j].decode(d, b, i, version); i < 0 {
 			return d.InElement(i, "Voters", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "GrantingVoters") // checks that the input has 5+ bytes per element
-	if n > cap(m.GrantingVoters) || m.GrantingVoters == nil {
-		m.GrantingVoters = make([]LeaderChangeMessageVoter, n)
-	}
-	m.GrantingVoters = m.GrantingVoters[:n]
+	i = codec.Array(d, b, i, codec.Compact, 5, &m.GrantingVoters, "GrantingVoters")
 	for j := range m.GrantingVoters {
 		if i = m.GrantingVoters[j].decode(d, b, i, version); i < 0 {
 			return d.InElement(i, "GrantingVoters", j)
@@ -170,9 +166,9 @@ func (m *LeaderChangeMessage) decode(d *codec.Decoder, b []byte, i int, version 
 }
 
 func (m *LeaderChangeMessageVoter) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.VoterId))
+	b = codec.AppendInt32(b, m.VoterId)
 	if version >= 1 {
-		b = append(b, m.VoterDirectoryId[:]...)
+		b = codec.AppendUUID(b, m.VoterDirectoryId)
 	} else if m.VoterDirectoryId != (kwire.UUID{}) {
 		return e.NotInVersion("VoterDirectoryId")
 	}
@@ -183,17 +179,15 @@ func (m *LeaderChangeMessageVoter) decode(d *codec.Decoder, b []byte, i int, ver
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "VoterId:4")
 	}
-	m.VoterId = int32(binary.BigEndian.Uint32(b[i:]))
+	m.VoterId = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	if version >= 1 {
 		if len(b)-i < 16 {
 			return d.ShortRun(b, i, "VoterDirectoryId:16")
 		}
-		m.VoterDirectoryId = kwire.UUID(b[i:])
+		m.VoterDirectoryId = codec.RunAt(b, i, 16).UUID(0)
 		i += 16
-	} else {
-		m.VoterDirectoryId = kwire.UUID{}
 	}
 
 	return d.UnknownTags(b, i, &m.UnknownTags)

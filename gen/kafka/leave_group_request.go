@@ -114,17 +114,23 @@ func (m *LeaveGroupRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *LeaveGroupRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *LeaveGroupRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *LeaveGroupRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&leaveGroupRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = LeaveGroupRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &leaveGroupRequestInfo, version)
 }
@@ -202,31 +208,21 @@ func (m *LeaveGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *LeaveGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 4)
-	var n int
 	i = d.String(b, i, form, &m.GroupId, "GroupId")
 
 	if version <= 2 {
 		i = d.ClassicString(b, i, &m.MemberId, "MemberId")
-		m.Members = nil
 	} else {
-		m.MemberId = ""
-
-		n, i = d.ArrayLen(b, i, form, 3, "Members") // checks that the input has 3+ bytes per element
-		if n > cap(m.Members) || m.Members == nil {
-			m.Members = make([]LeaveGroupRequestMemberIdentity, n)
-		}
-		m.Members = m.Members[:n]
+		i = codec.Array(d, b, i, form, 3, &m.Members, "Members")
 		if version <= 3 { // not flexible
 			for j, list := 0, m.Members; j < len(list); j++ {
 				elem := &list[j]
 				i = d.ClassicString(b, i, &elem.MemberId, "MemberId")
 				i = d.ClassicNullString(b, i, &elem.GroupInstanceId, "GroupInstanceId")
-				elem.Reason = kwire.NullString{}
-				codec.DropTags(&elem.UnknownTags)
 				if i < 0 {
 					return d.InElement(i, "Members", j)
 				}
@@ -238,10 +234,8 @@ func (m *LeaveGroupRequest) decode(d *codec.Decoder, b []byte, i int, version in
 				i = d.CompactNullString(b, i, &elem.GroupInstanceId, "GroupInstanceId")
 				if version >= 5 {
 					i = d.CompactNullString(b, i, &elem.Reason, "Reason")
-				} else {
-					elem.Reason = kwire.NullString{}
 				}
-				if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+				if codec.NoTags(b, i) {
 					i++ // skip the tag count, 0
 				} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 					return d.InElement(i, "Members", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -117,17 +115,23 @@ func (m *LeaveGroupResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *LeaveGroupResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *LeaveGroupResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *LeaveGroupResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&leaveGroupResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = LeaveGroupResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &leaveGroupResponseInfo, version)
 }
@@ -151,9 +155,9 @@ func (m *LeaveGroupResponseMemberResponse) SetDefaults() {
 func (m *LeaveGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 3 { // not flexible
 		if version >= 1 {
-			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+			b = codec.AppendInt32(b, m.ThrottleTimeMs)
 		}
-		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendErrorCode(b, m.ErrorCode)
 
 		if version >= 3 {
 			b = codec.AppendClassicLen(b, len(m.Members))
@@ -161,7 +165,7 @@ func (m *LeaveGroupResponse) encode(e *codec.Encoder, b []byte, version int16) [
 				elem := &list[j]
 				b = append(e.ClassicStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
 				b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId)
-				b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+				b = codec.AppendErrorCode(b, elem.ErrorCode)
 				if !elem.UnknownTags.IsEmpty() {
 					return e.InElement(e.NotFlexible(), "Members", j)
 				}
@@ -181,16 +185,16 @@ func (m *LeaveGroupResponse) encode(e *codec.Encoder, b []byte, version int16) [
 
 	// From here on, the version is flexible.
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = codec.AppendCompactLen(b, len(m.Members))
 	for j, list := 0, m.Members; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId)
-		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+		b = codec.AppendErrorCode(b, elem.ErrorCode)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Members", j)
@@ -200,24 +204,17 @@ func (m *LeaveGroupResponse) encode(e *codec.Encoder, b []byte, version int16) [
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *LeaveGroupResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 4)
-	var n int
 	if version >= 1 {
 		m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	} else {
-		m.ThrottleTimeMs = 0
 	}
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
 	if version >= 3 {
-		n, i = d.ArrayLen(b, i, form, 5, "Members") // checks that the input has 5+ bytes per element
-		if n > cap(m.Members) || m.Members == nil {
-			m.Members = make([]LeaveGroupResponseMemberResponse, n)
-		}
-		m.Members = m.Members[:n]
+		i = codec.Array(d, b, i, form, 5, &m.Members, "Members")
 		if version <= 3 { // not flexible
 			for j, list := 0, m.Members; j < len(list); j++ {
 				elem := &list[j]
@@ -227,10 +224,8 @@ func (m *LeaveGroupResponse) decode(d *codec.Decoder, b []byte, i int, version i
 				if i < 0 || len(b)-i < 2 {
 					return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Members", j)
 				}
-				elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+				elem.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 				i += 2
-
-				codec.DropTags(&elem.UnknownTags)
 			}
 		} else {
 			for j, list := 0, m.Members; j < len(list); j++ {
@@ -241,18 +236,16 @@ func (m *LeaveGroupResponse) decode(d *codec.Decoder, b []byte, i int, version i
 				if i < 0 || len(b)-i < 2 {
 					return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Members", j)
 				}
-				elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+				elem.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 				i += 2
 
-				if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+				if codec.NoTags(b, i) {
 					i++ // skip the tag count, 0
 				} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 					return d.InElement(i, "Members", j)
 				}
 			}
 		}
-	} else {
-		m.Members = nil
 	}
 
 	return d.Tags(b, i, form, &m.UnknownTags)

@@ -78,16 +78,22 @@ func (m *ListConfigResourcesRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ListConfigResourcesRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ListConfigResourcesRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ListConfigResourcesRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&listConfigResourcesRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = ListConfigResourcesRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &listConfigResourcesRequestInfo, version)
 }
@@ -102,13 +108,11 @@ func (m *ListConfigResourcesRequest) encode(e *codec.Encoder, b []byte, version 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ListConfigResourcesRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	if version >= 1 {
 		i = codec.Ints(d, b, i, codec.Compact, &m.ResourceTypes, nil, 1, "ResourceTypes")
-	} else {
-		m.ResourceTypes = nil
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -100,17 +98,23 @@ func (m *ListConfigResourcesResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ListConfigResourcesResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ListConfigResourcesResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ListConfigResourcesResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&listConfigResourcesResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = ListConfigResourcesResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &listConfigResourcesResponseInfo, version)
 }
@@ -134,16 +138,16 @@ func (m *ListConfigResourcesResponseConfigResource) SetDefaults() {
 // encode appends m to b, and records the first error in e.
 func (m *ListConfigResourcesResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = codec.AppendCompactLen(b, len(m.ConfigResources))
 	for j, list := 0, m.ConfigResources; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.ResourceName), "ResourceName"), elem.ResourceName...)
 		if version >= 1 {
-			b = append(b, byte(elem.ResourceType))
+			b = codec.AppendInt8(b, elem.ResourceType)
 		}
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -154,18 +158,14 @@ func (m *ListConfigResourcesResponse) encode(e *codec.Encoder, b []byte, version
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ListConfigResourcesResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 2, "ConfigResources") // checks that the input has 2+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.ConfigResources) || m.ConfigResources == nil {
-		m.ConfigResources = make([]ListConfigResourcesResponseConfigResource, n)
-	}
-	m.ConfigResources = m.ConfigResources[:n]
+	i = codec.Array(d, b, i, codec.Compact, 2, &m.ConfigResources, "ConfigResources")
+	d.ExpectTopics(len(m.ConfigResources))
 	for j, list := 0, m.ConfigResources; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.ResourceName, "ResourceName")
@@ -174,13 +174,13 @@ func (m *ListConfigResourcesResponse) decode(d *codec.Decoder, b []byte, i int, 
 			if i < 0 || len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "ResourceType:1"), "ConfigResources", j)
 			}
-			elem.ResourceType = int8(b[i])
+			elem.ResourceType = codec.RunAt(b, i, 1).Int8(0)
 			i++
 		} else {
 			elem.ResourceType = 16
 		}
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "ConfigResources", j)

@@ -84,17 +84,23 @@ func (m *ListGroupsRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ListGroupsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ListGroupsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ListGroupsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&listGroupsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = ListGroupsRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &listGroupsRequestInfo, version)
 }
@@ -128,19 +134,15 @@ func (m *ListGroupsRequest) encode(e *codec.Encoder, b []byte, version int16) []
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ListGroupsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 3)
 	if version >= 4 {
 		i = d.Strings(b, i, codec.Compact, &m.StatesFilter, nil, 1, "StatesFilter")
-	} else {
-		m.StatesFilter = nil
 	}
 	if version >= 5 {
 		i = d.Strings(b, i, codec.Compact, &m.TypesFilter, nil, 1, "TypesFilter")
-	} else {
-		m.TypesFilter = nil
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -115,17 +113,23 @@ func (m *ListGroupsResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ListGroupsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ListGroupsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ListGroupsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&listGroupsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = ListGroupsResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &listGroupsResponseInfo, version)
 }
@@ -143,9 +147,9 @@ func (m *ListGroupsResponseListedGroup) SetDefaults() { *m = ListGroupsResponseL
 func (m *ListGroupsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 2 { // not flexible
 		if version >= 1 {
-			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+			b = codec.AppendInt32(b, m.ThrottleTimeMs)
 		}
-		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendErrorCode(b, m.ErrorCode)
 
 		b = codec.AppendClassicLen(b, len(m.Groups))
 		for j, list := 0, m.Groups; j < len(list); j++ {
@@ -168,9 +172,9 @@ func (m *ListGroupsResponse) encode(e *codec.Encoder, b []byte, version int16) [
 
 	// From here on, the version is flexible.
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = codec.AppendCompactLen(b, len(m.Groups))
 	for j, list := 0, m.Groups; j < len(list); j++ {
@@ -192,30 +196,21 @@ func (m *ListGroupsResponse) encode(e *codec.Encoder, b []byte, version int16) [
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ListGroupsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 3)
 	if version >= 1 {
 		m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	} else {
-		m.ThrottleTimeMs = 0
 	}
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
-	n, i := d.ArrayLen(b, i, form, 3, "Groups") // checks that the input has 3+ bytes per element
-	if n > cap(m.Groups) || m.Groups == nil {
-		m.Groups = make([]ListGroupsResponseListedGroup, n)
-	}
-	m.Groups = m.Groups[:n]
+	i = codec.Array(d, b, i, form, 3, &m.Groups, "Groups")
 	if version <= 2 { // not flexible
 		for j, list := 0, m.Groups; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.GroupId, "GroupId")
 			i = d.ClassicString(b, i, &elem.ProtocolType, "ProtocolType")
-			elem.GroupState = ""
-			elem.GroupType = ""
-			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Groups", j)
 			}
@@ -227,15 +222,11 @@ func (m *ListGroupsResponse) decode(d *codec.Decoder, b []byte, i int, version i
 			i = d.CompactString(b, i, &elem.ProtocolType, "ProtocolType")
 			if version >= 4 {
 				i = d.CompactString(b, i, &elem.GroupState, "GroupState")
-			} else {
-				elem.GroupState = ""
 			}
 			if version >= 5 {
 				i = d.CompactString(b, i, &elem.GroupType, "GroupType")
-			} else {
-				elem.GroupType = ""
 			}
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Groups", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -168,18 +166,24 @@ func (m *ListOffsetsRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ListOffsetsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ListOffsetsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ListOffsetsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 11 {
 		return codec.Unsupported(&listOffsetsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs listOffsetsRequestSlabs
+	*m = ListOffsetsRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &listOffsetsRequestInfo, version)
 }
@@ -209,15 +213,15 @@ func (m *ListOffsetsRequestPartition) SetDefaults() {
 // listOffsetsRequestSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type listOffsetsRequestSlabs struct {
-	listOffsetsRequestPartitionList codec.Slab[ListOffsetsRequestPartition]
+	Partition codec.Slab[ListOffsetsRequestPartition]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *ListOffsetsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 5 { // not flexible
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ReplicaId))
+		b = codec.AppendInt32(b, m.ReplicaId)
 		if version >= 2 {
-			b = append(b, byte(m.IsolationLevel))
+			b = codec.AppendInt8(b, m.IsolationLevel)
 		} else if m.IsolationLevel != 0 {
 			return e.NotInVersion("IsolationLevel")
 		}
@@ -237,9 +241,9 @@ func (m *ListOffsetsRequest) encode(e *codec.Encoder, b []byte, version int16) [
 
 	// From here on, the version is flexible.
 	b = codec.Extend(b, 5)
-	p := b[len(b)-5:]
-	binary.BigEndian.PutUint32(p, uint32(m.ReplicaId))
-	p[4] = byte(m.IsolationLevel)
+	p := codec.LastRun(b, 5)
+	p.PutInt32(0, m.ReplicaId)
+	p.PutInt8(4, m.IsolationLevel)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -249,30 +253,22 @@ func (m *ListOffsetsRequest) encode(e *codec.Encoder, b []byte, version int16) [
 	}
 
 	if version >= 10 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
+		b = codec.AppendInt32(b, m.TimeoutMs)
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ListOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *listOffsetsRequestSlabs) int {
 	form := codec.FormOf(version >= 6)
 	m.ReplicaId, i = d.Int32(b, i, "ReplicaId")
 	if version >= 2 {
 		m.IsolationLevel, i = d.Int8(b, i, "IsolationLevel")
-	} else {
-		m.IsolationLevel = 0
 	}
 
-	n, i := d.ArrayLen(b, i, form, 3, "Topics") // checks that the input has 3+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[ListOffsetsRequestTopic](n, &slabs.listOffsetsRequestPartitionList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, form, 3, &m.Topics, &slabs.Partition, "Topics")
+	d.ExpectTopics(len(m.Topics))
 	if version <= 5 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
@@ -289,8 +285,6 @@ func (m *ListOffsetsRequest) decode(d *codec.Decoder, b []byte, i int, version i
 
 	if version >= 10 {
 		m.TimeoutMs, i = d.Int32(b, i, "TimeoutMs")
-	} else {
-		m.TimeoutMs = 0
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
@@ -305,11 +299,11 @@ func (m *ListOffsetsRequestTopic) encodeClassic(e *codec.Encoder, b []byte, vers
 	}
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
-		b = binary.BigEndian.AppendUint32(b, uint32(elem.PartitionIndex))
+		b = codec.AppendInt32(b, elem.PartitionIndex)
 		if version >= 4 {
-			b = binary.BigEndian.AppendUint32(b, uint32(elem.CurrentLeaderEpoch))
+			b = codec.AppendInt32(b, elem.CurrentLeaderEpoch)
 		}
-		b = binary.BigEndian.AppendUint64(b, uint64(elem.Timestamp))
+		b = codec.AppendInt64(b, elem.Timestamp)
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
@@ -325,24 +319,20 @@ func (m *ListOffsetsRequestTopic) encodeClassic(e *codec.Encoder, b []byte, vers
 func (m *ListOffsetsRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *listOffsetsRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 12, "Partitions") // checks that the input has 12+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.listOffsetsRequestPartitionList.Make(n, remaining, (len(b)-i)/12)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 12, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4"), "Partitions", j)
 		}
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(b[i:]))
+		elem.PartitionIndex = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 
 		if version >= 4 {
 			if len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "CurrentLeaderEpoch:4"), "Partitions", j)
 			}
-			elem.CurrentLeaderEpoch = int32(binary.BigEndian.Uint32(b[i:]))
+			elem.CurrentLeaderEpoch = codec.RunAt(b, i, 4).Int32(0)
 			i += 4
 		} else {
 			elem.CurrentLeaderEpoch = -1
@@ -351,13 +341,10 @@ func (m *ListOffsetsRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i in
 		if len(b)-i < 8 {
 			return d.InElement(d.ShortRun(b, i, "Timestamp:8"), "Partitions", j)
 		}
-		elem.Timestamp = int64(binary.BigEndian.Uint64(b[i:]))
+		elem.Timestamp = codec.RunAt(b, i, 8).Int64(0)
 		i += 8
-
-		codec.DropTags(&elem.UnknownTags)
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -372,10 +359,10 @@ func (m *ListOffsetsRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, ver
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 16)
-		p := b[len(b)-16:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint32(p[4:], uint32(elem.CurrentLeaderEpoch))
-		binary.BigEndian.PutUint64(p[8:], uint64(elem.Timestamp))
+		p := codec.LastRun(b, 16)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutInt32(4, elem.CurrentLeaderEpoch)
+		p.PutInt64(8, elem.Timestamp)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -391,23 +378,19 @@ func (m *ListOffsetsRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, ver
 func (m *ListOffsetsRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *listOffsetsRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 17, "Partitions") // checks that the input has 17+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.listOffsetsRequestPartitionList.Make(n, remaining, (len(b)-i)/17)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 17, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 CurrentLeaderEpoch:4 Timestamp:8"), "Partitions", j)
 		}
-		p := b[i : i+16]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.CurrentLeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
-		elem.Timestamp = int64(binary.BigEndian.Uint64(p[8:]))
+		p := codec.RunAt(b, i, 16)
+		elem.PartitionIndex = p.Int32(0)
+		elem.CurrentLeaderEpoch = p.Int32(4)
+		elem.Timestamp = p.Int64(8)
 		i += 16
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -145,18 +143,24 @@ func (m *ListOffsetsResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ListOffsetsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ListOffsetsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ListOffsetsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 11 {
 		return codec.Unsupported(&listOffsetsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs listOffsetsResponseSlabs
+	*m = ListOffsetsResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &listOffsetsResponseInfo, version)
 }
@@ -190,14 +194,14 @@ func (m *ListOffsetsResponsePartitionResponse) SetDefaults() {
 // listOffsetsResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type listOffsetsResponseSlabs struct {
-	listOffsetsResponsePartitionResponseList codec.Slab[ListOffsetsResponsePartitionResponse]
+	PartitionResponse codec.Slab[ListOffsetsResponsePartitionResponse]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *ListOffsetsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 5 { // not flexible
 		if version >= 2 {
-			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+			b = codec.AppendInt32(b, m.ThrottleTimeMs)
 		}
 
 		b = codec.AppendClassicLen(b, len(m.Topics))
@@ -214,7 +218,7 @@ func (m *ListOffsetsResponse) encode(e *codec.Encoder, b []byte, version int16) 
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -226,24 +230,16 @@ func (m *ListOffsetsResponse) encode(e *codec.Encoder, b []byte, version int16) 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ListOffsetsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *listOffsetsResponseSlabs) int {
 	form := codec.FormOf(version >= 6)
 	if version >= 2 {
 		m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	} else {
-		m.ThrottleTimeMs = 0
 	}
 
-	n, i := d.ArrayLen(b, i, form, 3, "Topics") // checks that the input has 3+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[ListOffsetsResponseTopicResponse](n, &slabs.listOffsetsResponsePartitionResponseList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, form, 3, &m.Topics, &slabs.PartitionResponse, "Topics")
+	d.ExpectTopics(len(m.Topics))
 	if version <= 5 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
@@ -272,14 +268,14 @@ func (m *ListOffsetsResponseTopicResponse) encodeClassic(e *codec.Encoder, b []b
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 22)
-		p := b[len(b)-22:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
-		binary.BigEndian.PutUint64(p[6:], uint64(elem.Timestamp))
-		binary.BigEndian.PutUint64(p[14:], uint64(elem.Offset))
+		p := codec.LastRun(b, 22)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutErrorCode(4, elem.ErrorCode)
+		p.PutInt64(6, elem.Timestamp)
+		p.PutInt64(14, elem.Offset)
 
 		if version >= 4 {
-			b = binary.BigEndian.AppendUint32(b, uint32(elem.LeaderEpoch))
+			b = codec.AppendInt32(b, elem.LeaderEpoch)
 		} else if elem.LeaderEpoch != -1 {
 			return e.InElement(e.NotInVersionWithDefault("LeaderEpoch", "-1"), "Partitions", j)
 		}
@@ -298,37 +294,30 @@ func (m *ListOffsetsResponseTopicResponse) encodeClassic(e *codec.Encoder, b []b
 func (m *ListOffsetsResponseTopicResponse) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *listOffsetsResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 22, "Partitions") // checks that the input has 22+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.listOffsetsResponsePartitionResponseList.Make(n, remaining, (len(b)-i)/22)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 22, &m.Partitions, &slabs.PartitionResponse, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 22 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2 Timestamp:8 Offset:8"), "Partitions", j)
 		}
-		p := b[i : i+22]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
-		elem.Timestamp = int64(binary.BigEndian.Uint64(p[6:]))
-		elem.Offset = int64(binary.BigEndian.Uint64(p[14:]))
+		p := codec.RunAt(b, i, 22)
+		elem.PartitionIndex = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
+		elem.Timestamp = p.Int64(6)
+		elem.Offset = p.Int64(14)
 		i += 22
 
 		if version >= 4 {
 			if len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "LeaderEpoch:4"), "Partitions", j)
 			}
-			elem.LeaderEpoch = int32(binary.BigEndian.Uint32(b[i:]))
+			elem.LeaderEpoch = codec.RunAt(b, i, 4).Int32(0)
 			i += 4
 		} else {
 			elem.LeaderEpoch = -1
 		}
-
-		codec.DropTags(&elem.UnknownTags)
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -343,12 +332,12 @@ func (m *ListOffsetsResponseTopicResponse) encodeFlexible(e *codec.Encoder, b []
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 26)
-		p := b[len(b)-26:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
-		binary.BigEndian.PutUint64(p[6:], uint64(elem.Timestamp))
-		binary.BigEndian.PutUint64(p[14:], uint64(elem.Offset))
-		binary.BigEndian.PutUint32(p[22:], uint32(elem.LeaderEpoch))
+		p := codec.LastRun(b, 26)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutErrorCode(4, elem.ErrorCode)
+		p.PutInt64(6, elem.Timestamp)
+		p.PutInt64(14, elem.Offset)
+		p.PutInt32(22, elem.LeaderEpoch)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -364,25 +353,21 @@ func (m *ListOffsetsResponseTopicResponse) encodeFlexible(e *codec.Encoder, b []
 func (m *ListOffsetsResponseTopicResponse) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *listOffsetsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 27, "Partitions") // checks that the input has 27+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.listOffsetsResponsePartitionResponseList.Make(n, remaining, (len(b)-i)/27)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 27, &m.Partitions, &slabs.PartitionResponse, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 26 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2 Timestamp:8 Offset:8 LeaderEpoch:4"), "Partitions", j)
 		}
-		p := b[i : i+26]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
-		elem.Timestamp = int64(binary.BigEndian.Uint64(p[6:]))
-		elem.Offset = int64(binary.BigEndian.Uint64(p[14:]))
-		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[22:]))
+		p := codec.RunAt(b, i, 26)
+		elem.PartitionIndex = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
+		elem.Timestamp = p.Int64(6)
+		elem.Offset = p.Int64(14)
+		elem.LeaderEpoch = p.Int32(22)
 		i += 26
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

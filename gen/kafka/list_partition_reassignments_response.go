@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -133,18 +131,24 @@ func (m *ListPartitionReassignmentsResponse) EncodedSize(version int16) (int, er
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ListPartitionReassignmentsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ListPartitionReassignmentsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ListPartitionReassignmentsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&listPartitionReassignmentsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs listPartitionReassignmentsResponseSlabs
+	*m = ListPartitionReassignmentsResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &listPartitionReassignmentsResponseInfo, version)
 }
@@ -176,16 +180,16 @@ func (m *ListPartitionReassignmentsResponseOngoingPartitionReassignment) SetDefa
 // listPartitionReassignmentsResponseSlabs batches the allocations of nested
 // slices. See [codec.Slab].
 type listPartitionReassignmentsResponseSlabs struct {
-	int32s                                                             codec.Slab[int32]
-	listPartitionReassignmentsResponseOngoingPartitionReassignmentList codec.Slab[ListPartitionReassignmentsResponseOngoingPartitionReassignment]
+	OngoingPartitionReassignment codec.Slab[ListPartitionReassignmentsResponseOngoingPartitionReassignment]
+	int32s                       codec.Slab[int32]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *ListPartitionReassignmentsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 
@@ -202,21 +206,15 @@ func (m *ListPartitionReassignmentsResponse) encode(e *codec.Encoder, b []byte, 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ListPartitionReassignmentsResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *listPartitionReassignmentsResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[ListPartitionReassignmentsResponseOngoingTopicReassignment](n, &slabs.listPartitionReassignmentsResponseOngoingPartitionReassignmentList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 3, &m.Topics, &slabs.OngoingPartitionReassignment, "Topics")
+	d.ExpectTopics(len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 			return d.InElement(i, "Topics", j)
@@ -235,7 +233,7 @@ func (m *ListPartitionReassignmentsResponseOngoingTopicReassignment) encode(e *c
 	}
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
-		b = binary.BigEndian.AppendUint32(b, uint32(elem.PartitionIndex))
+		b = codec.AppendInt32(b, elem.PartitionIndex)
 		b = codec.AppendCompactInt32s(b, elem.Replicas)
 		b = codec.AppendCompactInt32s(b, elem.AddingReplicas)
 		b = codec.AppendCompactInt32s(b, elem.RemovingReplicas)
@@ -252,26 +250,20 @@ func (m *ListPartitionReassignmentsResponseOngoingTopicReassignment) encode(e *c
 func (m *ListPartitionReassignmentsResponseOngoingTopicReassignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *listPartitionReassignmentsResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Partitions") // checks that the input has 8+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.listPartitionReassignmentsResponseOngoingPartitionReassignmentList.Make(n, remaining, (len(b)-i)/8)
-	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 8, &m.Partitions, &slabs.OngoingPartitionReassignment, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4"), "Partitions", j)
 		}
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(b[i:]))
+		elem.PartitionIndex = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 
 		i = d.CompactInt32s(b, i, &elem.Replicas, &slabs.int32s, 3*(partitionsLeft-j), "Replicas")
 		i = d.CompactInt32s(b, i, &elem.AddingReplicas, &slabs.int32s, 3*(partitionsLeft-j), "AddingReplicas")
 		i = d.CompactInt32s(b, i, &elem.RemovingReplicas, &slabs.int32s, 3*(partitionsLeft-j), "RemovingReplicas")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

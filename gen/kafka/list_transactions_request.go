@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -107,17 +105,23 @@ func (m *ListTransactionsRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ListTransactionsRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ListTransactionsRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ListTransactionsRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&listTransactionsRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = ListTransactionsRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &listTransactionsRequestInfo, version)
 }
@@ -127,7 +131,7 @@ func (m *ListTransactionsRequest) encode(e *codec.Encoder, b []byte, version int
 	b = e.Strings(b, codec.Compact, m.StateFilters, "StateFilters")
 	b = codec.AppendInts(b, codec.Compact, m.ProducerIdFilters)
 	if version >= 1 {
-		b = binary.BigEndian.AppendUint64(b, uint64(m.DurationFilter))
+		b = codec.AppendInt64(b, m.DurationFilter)
 	} else if m.DurationFilter != -1 {
 		return e.NotInVersionWithDefault("DurationFilter", "-1")
 	}
@@ -139,7 +143,7 @@ func (m *ListTransactionsRequest) encode(e *codec.Encoder, b []byte, version int
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ListTransactionsRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.Strings(b, i, codec.Compact, &m.StateFilters, nil, 1, "StateFilters")
@@ -151,8 +155,6 @@ func (m *ListTransactionsRequest) decode(d *codec.Decoder, b []byte, i int, vers
 	}
 	if version >= 2 {
 		i = d.CompactNullString(b, i, &m.TransactionalIdPattern, "TransactionalIdPattern")
-	} else {
-		m.TransactionalIdPattern = kwire.NullString{}
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -104,17 +102,23 @@ func (m *ListTransactionsResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ListTransactionsResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ListTransactionsResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ListTransactionsResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&listTransactionsResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = ListTransactionsResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &listTransactionsResponseInfo, version)
 }
@@ -134,9 +138,9 @@ func (m *ListTransactionsResponseTransactionState) SetDefaults() {
 // encode appends m to b, and records the first error in e.
 func (m *ListTransactionsResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = e.Strings(b, codec.Compact, m.UnknownStateFilters, "UnknownStateFilters")
 
@@ -147,7 +151,7 @@ func (m *ListTransactionsResponse) encode(e *codec.Encoder, b []byte, version in
 	for j, list := 0, m.TransactionStates; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.TransactionalId), "TransactionalId"), elem.TransactionalId...)
-		b = binary.BigEndian.AppendUint64(b, uint64(elem.ProducerId))
+		b = codec.AppendInt64(b, elem.ProducerId)
 		b = append(e.CompactStringLen(b, len(elem.TransactionState), "TransactionState"), elem.TransactionState...)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -158,18 +162,14 @@ func (m *ListTransactionsResponse) encode(e *codec.Encoder, b []byte, version in
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ListTransactionsResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.Strings(b, i, codec.Compact, &m.UnknownStateFilters, nil, 1, "UnknownStateFilters")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 11, "TransactionStates") // checks that the input has 11+ bytes per element
-	if n > cap(m.TransactionStates) || m.TransactionStates == nil {
-		m.TransactionStates = make([]ListTransactionsResponseTransactionState, n)
-	}
-	m.TransactionStates = m.TransactionStates[:n]
+	i = codec.Array(d, b, i, codec.Compact, 11, &m.TransactionStates, "TransactionStates")
 	for j, list := 0, m.TransactionStates; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.TransactionalId, "TransactionalId")
@@ -177,11 +177,11 @@ func (m *ListTransactionsResponse) decode(d *codec.Decoder, b []byte, i int, ver
 		if i < 0 || len(b)-i < 8 {
 			return d.InElement(d.ShortRun(b, i, "ProducerId:8"), "TransactionStates", j)
 		}
-		elem.ProducerId = int64(binary.BigEndian.Uint64(b[i:]))
+		elem.ProducerId = codec.RunAt(b, i, 8).Int64(0)
 		i += 8
 
 		i = d.CompactString(b, i, &elem.TransactionState, "TransactionState")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "TransactionStates", j)

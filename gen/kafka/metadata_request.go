@@ -156,17 +156,23 @@ func (m *MetadataRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *MetadataRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *MetadataRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *MetadataRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 13 {
 		return codec.Unsupported(&metadataRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = MetadataRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &metadataRequestInfo, version)
 }
@@ -209,16 +215,16 @@ func (m *MetadataRequest) encode(e *codec.Encoder, b []byte, version int16) []by
 		}
 
 		if version >= 4 {
-			b = append(b, codec.BoolByte(m.AllowAutoTopicCreation))
+			b = codec.AppendBool(b, m.AllowAutoTopicCreation)
 		} else if !m.AllowAutoTopicCreation {
 			return e.NotInVersionWithDefault("AllowAutoTopicCreation", "true")
 		}
 
 		if version >= 8 {
 			b = codec.Extend(b, 2)
-			p := b[len(b)-2:]
-			p[0] = codec.BoolByte(m.IncludeClusterAuthorizedOperations)
-			p[1] = codec.BoolByte(m.IncludeTopicAuthorizedOperations)
+			p := codec.LastRun(b, 2)
+			p.PutBool(0, m.IncludeClusterAuthorizedOperations)
+			p.PutBool(1, m.IncludeTopicAuthorizedOperations)
 		} else {
 			if m.IncludeClusterAuthorizedOperations {
 				return e.NotInVersion("IncludeClusterAuthorizedOperations")
@@ -239,7 +245,7 @@ func (m *MetadataRequest) encode(e *codec.Encoder, b []byte, version int16) []by
 	for j, list := 0, m.Topics; j < len(list); j++ {
 		elem := &list[j]
 		if version >= 10 {
-			b = append(b, elem.TopicId[:]...)
+			b = codec.AppendUUID(b, elem.TopicId)
 			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Name), "Name"), elem.Name)
 		} else {
 			if !elem.Name.Valid {
@@ -253,40 +259,30 @@ func (m *MetadataRequest) encode(e *codec.Encoder, b []byte, version int16) []by
 		}
 	}
 
-	b = append(b, codec.BoolByte(m.AllowAutoTopicCreation))
+	b = codec.AppendBool(b, m.AllowAutoTopicCreation)
 	if version <= 10 {
-		b = append(b, codec.BoolByte(m.IncludeClusterAuthorizedOperations))
+		b = codec.AppendBool(b, m.IncludeClusterAuthorizedOperations)
 	} else if m.IncludeClusterAuthorizedOperations {
 		return e.NotInVersion("IncludeClusterAuthorizedOperations")
 	}
-	b = append(b, codec.BoolByte(m.IncludeTopicAuthorizedOperations))
+	b = codec.AppendBool(b, m.IncludeTopicAuthorizedOperations)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *MetadataRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 9)
-	n, i := d.ArrayLen(b, i, form|codec.Nullable, 2, "Topics") // checks that the input has 2+ bytes per element
-	d.ExpectTopics(n)
-	if n < 0 && version == 0 {
+	i = codec.Array(d, b, i, form|codec.Nullable, 2, &m.Topics, "Topics")
+	d.ExpectTopics(len(m.Topics))
+	if m.Topics == nil && version == 0 {
 		return d.NullAt(i, codec.NullWidth(form), "Topics")
-	}
-	if n < 0 {
-		m.Topics = nil
-	} else {
-		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = make([]MetadataRequestTopic, n)
-		}
-		m.Topics = m.Topics[:n]
 	}
 	if version <= 8 { // not flexible
 		for j, list := 0, m.Topics; j < len(list); j++ {
 			elem := &list[j]
-			elem.TopicId = kwire.UUID{}
 			elem.Name.Valid = true
 			i = d.ClassicString(b, i, &elem.Name.Value, "Name")
-			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Topics", j)
 			}
@@ -298,17 +294,16 @@ func (m *MetadataRequest) decode(d *codec.Decoder, b []byte, i int, version int1
 				if len(b)-i < 16 {
 					return d.InElement(d.ShortRun(b, i, "TopicId:16"), "Topics", j)
 				}
-				elem.TopicId = kwire.UUID(b[i:])
+				elem.TopicId = codec.RunAt(b, i, 16).UUID(0)
 				i += 16
 
 				i = d.CompactNullString(b, i, &elem.Name, "Name")
 			} else {
-				elem.TopicId = kwire.UUID{}
 				elem.Name.Valid = true
 				i = d.CompactString(b, i, &elem.Name.Value, "Name")
 			}
 
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Topics", j)
@@ -323,13 +318,9 @@ func (m *MetadataRequest) decode(d *codec.Decoder, b []byte, i int, version int1
 	}
 	if version >= 8 && version <= 10 {
 		m.IncludeClusterAuthorizedOperations, i = d.Bool(b, i, "IncludeClusterAuthorizedOperations")
-	} else {
-		m.IncludeClusterAuthorizedOperations = false
 	}
 	if version >= 8 {
 		m.IncludeTopicAuthorizedOperations, i = d.Bool(b, i, "IncludeTopicAuthorizedOperations")
-	} else {
-		m.IncludeTopicAuthorizedOperations = false
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

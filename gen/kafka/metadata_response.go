@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -294,18 +292,24 @@ func (m *MetadataResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *MetadataResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *MetadataResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *MetadataResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 13 {
 		return codec.Unsupported(&metadataResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs metadataResponseSlabs
+	*m = MetadataResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &metadataResponseInfo, version)
 }
@@ -351,23 +355,23 @@ func (m *MetadataResponsePartition) SetDefaults() {
 // metadataResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type metadataResponseSlabs struct {
-	int32s                        codec.Slab[int32]
-	metadataResponsePartitionList codec.Slab[MetadataResponsePartition]
+	Partition codec.Slab[MetadataResponsePartition]
+	int32s    codec.Slab[int32]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *MetadataResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 8 { // not flexible
 		if version >= 3 {
-			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+			b = codec.AppendInt32(b, m.ThrottleTimeMs)
 		}
 
 		b = codec.AppendClassicLen(b, len(m.Brokers))
 		for j, list := 0, m.Brokers; j < len(list); j++ {
 			elem := &list[j]
-			b = binary.BigEndian.AppendUint32(b, uint32(elem.NodeId))
+			b = codec.AppendInt32(b, elem.NodeId)
 			b = append(e.ClassicStringLen(b, len(elem.Host), "Host"), elem.Host...)
-			b = binary.BigEndian.AppendUint32(b, uint32(elem.Port))
+			b = codec.AppendInt32(b, elem.Port)
 			if version >= 1 {
 				b = e.ClassicNullString(b, elem.Rack, "Rack")
 			}
@@ -383,7 +387,7 @@ func (m *MetadataResponse) encode(e *codec.Encoder, b []byte, version int16) []b
 			b = e.ClassicNullString(b, m.ClusterId, "ClusterId")
 		}
 		if version >= 1 {
-			b = binary.BigEndian.AppendUint32(b, uint32(m.ControllerId))
+			b = codec.AppendInt32(b, m.ControllerId)
 		}
 
 		b = codec.AppendClassicLen(b, len(m.Topics))
@@ -397,7 +401,7 @@ func (m *MetadataResponse) encode(e *codec.Encoder, b []byte, version int16) []b
 		}
 
 		if version >= 8 {
-			b = binary.BigEndian.AppendUint32(b, uint32(m.ClusterAuthorizedOperations))
+			b = codec.AppendInt32(b, m.ClusterAuthorizedOperations)
 		} else if m.ClusterAuthorizedOperations != -2147483648 {
 			return e.NotInVersionWithDefault("ClusterAuthorizedOperations", "-2147483648")
 		}
@@ -408,14 +412,14 @@ func (m *MetadataResponse) encode(e *codec.Encoder, b []byte, version int16) []b
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	b = codec.AppendCompactLen(b, len(m.Brokers))
 	for j, list := 0, m.Brokers; j < len(list); j++ {
 		elem := &list[j]
-		b = binary.BigEndian.AppendUint32(b, uint32(elem.NodeId))
+		b = codec.AppendInt32(b, elem.NodeId)
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
-		b = binary.BigEndian.AppendUint32(b, uint32(elem.Port))
+		b = codec.AppendInt32(b, elem.Port)
 		b = e.CompactNullString(b, elem.Rack, "Rack")
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -424,7 +428,7 @@ func (m *MetadataResponse) encode(e *codec.Encoder, b []byte, version int16) []b
 	}
 
 	b = e.CompactNullString(b, m.ClusterId, "ClusterId")
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ControllerId))
+	b = codec.AppendInt32(b, m.ControllerId)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	if e.Failed() {
@@ -437,38 +441,32 @@ func (m *MetadataResponse) encode(e *codec.Encoder, b []byte, version int16) []b
 	}
 
 	if version <= 10 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ClusterAuthorizedOperations))
+		b = codec.AppendInt32(b, m.ClusterAuthorizedOperations)
 	} else if m.ClusterAuthorizedOperations != -2147483648 {
 		return e.NotInVersionWithDefault("ClusterAuthorizedOperations", "-2147483648")
 	}
 	if version >= 13 {
-		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendErrorCode(b, m.ErrorCode)
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *MetadataResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *metadataResponseSlabs) int {
 	form := codec.FormOf(version >= 9)
 	if version >= 3 {
 		m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	} else {
-		m.ThrottleTimeMs = 0
 	}
 
-	n, i := d.ArrayLen(b, i, form, 10, "Brokers") // checks that the input has 10+ bytes per element
-	if n > cap(m.Brokers) || m.Brokers == nil {
-		m.Brokers = make([]MetadataResponseBroker, n)
-	}
-	m.Brokers = m.Brokers[:n]
+	i = codec.Array(d, b, i, form, 10, &m.Brokers, "Brokers")
 	if version <= 8 { // not flexible
 		for j, list := 0, m.Brokers; j < len(list); j++ {
 			elem := &list[j]
 			if len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "NodeId:4"), "Brokers", j)
 			}
-			elem.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
+			elem.NodeId = codec.RunAt(b, i, 4).Int32(0)
 			i += 4
 
 			i = d.ClassicString(b, i, &elem.Host, "Host")
@@ -476,15 +474,12 @@ func (m *MetadataResponse) decode(d *codec.Decoder, b []byte, i int, version int
 			if i < 0 || len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "Port:4"), "Brokers", j)
 			}
-			elem.Port = int32(binary.BigEndian.Uint32(b[i:]))
+			elem.Port = codec.RunAt(b, i, 4).Int32(0)
 			i += 4
 
 			if version >= 1 {
 				i = d.ClassicNullString(b, i, &elem.Rack, "Rack")
-			} else {
-				elem.Rack = kwire.NullString{}
 			}
-			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Brokers", j)
 			}
@@ -495,7 +490,7 @@ func (m *MetadataResponse) decode(d *codec.Decoder, b []byte, i int, version int
 			if len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "NodeId:4"), "Brokers", j)
 			}
-			elem.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
+			elem.NodeId = codec.RunAt(b, i, 4).Int32(0)
 			i += 4
 
 			i = d.CompactString(b, i, &elem.Host, "Host")
@@ -503,11 +498,11 @@ func (m *MetadataResponse) decode(d *codec.Decoder, b []byte, i int, version int
 			if i < 0 || len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "Port:4"), "Brokers", j)
 			}
-			elem.Port = int32(binary.BigEndian.Uint32(b[i:]))
+			elem.Port = codec.RunAt(b, i, 4).Int32(0)
 			i += 4
 
 			i = d.CompactNullString(b, i, &elem.Rack, "Rack")
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Brokers", j)
@@ -517,8 +512,6 @@ func (m *MetadataResponse) decode(d *codec.Decoder, b []byte, i int, version int
 
 	if version >= 2 {
 		i = d.NullString(b, i, form, &m.ClusterId, "ClusterId")
-	} else {
-		m.ClusterId = kwire.NullString{}
 	}
 	if version >= 1 {
 		m.ControllerId, i = d.Int32(b, i, "ControllerId")
@@ -526,14 +519,8 @@ func (m *MetadataResponse) decode(d *codec.Decoder, b []byte, i int, version int
 		m.ControllerId = -1
 	}
 
-	n, i = d.ArrayLen(b, i, form, 8, "Topics") // checks that the input has 8+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[MetadataResponseTopic](n, &slabs.metadataResponsePartitionList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, form, 8, &m.Topics, &slabs.Partition, "Topics")
+	d.ExpectTopics(len(m.Topics))
 	if version <= 8 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
@@ -555,21 +542,19 @@ func (m *MetadataResponse) decode(d *codec.Decoder, b []byte, i int, version int
 	}
 	if version >= 13 {
 		m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-	} else {
-		m.ErrorCode = 0
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
 
 // encodeClassic is for versions before 9.
 func (m *MetadataResponseTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	if !m.Name.Valid {
 		return e.NotNullable("Name")
 	}
 	b = append(e.ClassicStringLen(b, len(m.Name.Value), "Name"), m.Name.Value...)
 	if version >= 1 {
-		b = append(b, codec.BoolByte(m.IsInternal))
+		b = codec.AppendBool(b, m.IsInternal)
 	}
 
 	b = codec.AppendClassicLen(b, len(m.Partitions))
@@ -579,13 +564,13 @@ func (m *MetadataResponseTopic) encodeClassic(e *codec.Encoder, b []byte, versio
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 10)
-		p := b[len(b)-10:]
-		binary.BigEndian.PutUint16(p, uint16(elem.ErrorCode))
-		binary.BigEndian.PutUint32(p[2:], uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderId))
+		p := codec.LastRun(b, 10)
+		p.PutErrorCode(0, elem.ErrorCode)
+		p.PutInt32(2, elem.PartitionIndex)
+		p.PutInt32(6, elem.LeaderId)
 
 		if version >= 7 {
-			b = binary.BigEndian.AppendUint32(b, uint32(elem.LeaderEpoch))
+			b = codec.AppendInt32(b, elem.LeaderEpoch)
 		}
 		b = codec.AppendClassicInt32s(b, elem.ReplicaNodes)
 		b = codec.AppendClassicInt32s(b, elem.IsrNodes)
@@ -598,7 +583,7 @@ func (m *MetadataResponseTopic) encodeClassic(e *codec.Encoder, b []byte, versio
 	}
 
 	if version >= 8 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.TopicAuthorizedOperations))
+		b = codec.AppendInt32(b, m.TopicAuthorizedOperations)
 	} else if m.TopicAuthorizedOperations != -2147483648 {
 		return e.NotInVersionWithDefault("TopicAuthorizedOperations", "-2147483648")
 	}
@@ -613,47 +598,38 @@ func (m *MetadataResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int,
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
 	m.Name.Valid = true
 	i = d.ClassicString(b, i, &m.Name.Value, "Name")
-	m.TopicId = kwire.UUID{}
 
 	if version >= 1 {
 		if i < 0 || len(b)-i < 1 {
 			return d.ShortRun(b, i, "IsInternal:1")
 		}
-		m.IsInternal = b[i] != 0
+		m.IsInternal = codec.RunAt(b, i, 1).Bool(0)
 		i++
-	} else {
-		m.IsInternal = false
 	}
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 18, "Partitions") // checks that the input has 18+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.metadataResponsePartitionList.Make(n, remaining, (len(b)-i)/18)
-	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 18, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 10 {
 			return d.InElement(d.ShortRun(b, i, "ErrorCode:2 PartitionIndex:4 LeaderId:4"), "Partitions", j)
 		}
-		p := b[i : i+10]
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p))
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p[2:]))
-		elem.LeaderId = int32(binary.BigEndian.Uint32(p[6:]))
+		p := codec.RunAt(b, i, 10)
+		elem.ErrorCode = p.ErrorCode(0)
+		elem.PartitionIndex = p.Int32(2)
+		elem.LeaderId = p.Int32(6)
 		i += 10
 
 		if version >= 7 {
 			if len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "LeaderEpoch:4"), "Partitions", j)
 			}
-			elem.LeaderEpoch = int32(binary.BigEndian.Uint32(b[i:]))
+			elem.LeaderEpoch = codec.RunAt(b, i, 4).Int32(0)
 			i += 4
 		} else {
 			elem.LeaderEpoch = -1
@@ -663,10 +639,7 @@ func (m *MetadataResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int,
 		i = d.ClassicInt32s(b, i, &elem.IsrNodes, &slabs.int32s, 3*(partitionsLeft-j), "IsrNodes")
 		if version >= 5 {
 			i = d.ClassicInt32s(b, i, &elem.OfflineReplicas, &slabs.int32s, 3*(partitionsLeft-j), "OfflineReplicas")
-		} else {
-			elem.OfflineReplicas = nil
 		}
-		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
@@ -676,19 +649,18 @@ func (m *MetadataResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int,
 		if i < 0 || len(b)-i < 4 {
 			return d.ShortRun(b, i, "TopicAuthorizedOperations:4")
 		}
-		m.TopicAuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
+		m.TopicAuthorizedOperations = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 	} else {
 		m.TopicAuthorizedOperations = -2147483648
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
 // encodeFlexible is for version 9 and later.
 func (m *MetadataResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	if version <= 11 {
 		if !m.Name.Valid {
 			return e.NotNullable("Name")
@@ -698,9 +670,9 @@ func (m *MetadataResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, versi
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Name), "Name"), m.Name)
 	}
 	if version >= 10 {
-		b = append(b, m.TopicId[:]...)
+		b = codec.AppendUUID(b, m.TopicId)
 	}
-	b = append(b, codec.BoolByte(m.IsInternal))
+	b = codec.AppendBool(b, m.IsInternal)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
@@ -709,11 +681,11 @@ func (m *MetadataResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, versi
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 14)
-		p := b[len(b)-14:]
-		binary.BigEndian.PutUint16(p, uint16(elem.ErrorCode))
-		binary.BigEndian.PutUint32(p[2:], uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderId))
-		binary.BigEndian.PutUint32(p[10:], uint32(elem.LeaderEpoch))
+		p := codec.LastRun(b, 14)
+		p.PutErrorCode(0, elem.ErrorCode)
+		p.PutInt32(2, elem.PartitionIndex)
+		p.PutInt32(6, elem.LeaderId)
+		p.PutInt32(10, elem.LeaderEpoch)
 
 		b = codec.AppendCompactInt32s(b, elem.ReplicaNodes)
 		b = codec.AppendCompactInt32s(b, elem.IsrNodes)
@@ -725,7 +697,7 @@ func (m *MetadataResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, versi
 		}
 	}
 
-	b = binary.BigEndian.AppendUint32(b, uint32(m.TopicAuthorizedOperations))
+	b = codec.AppendInt32(b, m.TopicAuthorizedOperations)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -734,7 +706,7 @@ func (m *MetadataResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
 	if version <= 11 {
@@ -748,42 +720,34 @@ func (m *MetadataResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int
 		if i < 0 || len(b)-i < 16 {
 			return d.ShortRun(b, i, "TopicId:16")
 		}
-		m.TopicId = kwire.UUID(b[i:])
+		m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 		i += 16
-	} else {
-		m.TopicId = kwire.UUID{}
 	}
 
 	if i < 0 || len(b)-i < 1 {
 		return d.ShortRun(b, i, "IsInternal:1")
 	}
-	m.IsInternal = b[i] != 0
+	m.IsInternal = codec.RunAt(b, i, 1).Bool(0)
 	i++
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Partitions") // checks that the input has 18+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.metadataResponsePartitionList.Make(n, remaining, (len(b)-i)/18)
-	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 18, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 14 {
 			return d.InElement(d.ShortRun(b, i, "ErrorCode:2 PartitionIndex:4 LeaderId:4 LeaderEpoch:4"), "Partitions", j)
 		}
-		p := b[i : i+14]
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p))
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p[2:]))
-		elem.LeaderId = int32(binary.BigEndian.Uint32(p[6:]))
-		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[10:]))
+		p := codec.RunAt(b, i, 14)
+		elem.ErrorCode = p.ErrorCode(0)
+		elem.PartitionIndex = p.Int32(2)
+		elem.LeaderId = p.Int32(6)
+		elem.LeaderEpoch = p.Int32(10)
 		i += 14
 
 		i = d.CompactInt32s(b, i, &elem.ReplicaNodes, &slabs.int32s, 3*(partitionsLeft-j), "ReplicaNodes")
 		i = d.CompactInt32s(b, i, &elem.IsrNodes, &slabs.int32s, 3*(partitionsLeft-j), "IsrNodes")
 		i = d.CompactInt32s(b, i, &elem.OfflineReplicas, &slabs.int32s, 3*(partitionsLeft-j), "OfflineReplicas")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
@@ -793,7 +757,7 @@ func (m *MetadataResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "TopicAuthorizedOperations:4")
 	}
-	m.TopicAuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
+	m.TopicAuthorizedOperations = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	return d.UnknownTags(b, i, &m.UnknownTags)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -193,18 +191,24 @@ func (m *OffsetCommitRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *OffsetCommitRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *OffsetCommitRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *OffsetCommitRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 2 || version > 10 {
 		return codec.Unsupported(&offsetCommitRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs offsetCommitRequestSlabs
+	*m = OffsetCommitRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &offsetCommitRequestInfo, version)
 }
@@ -235,14 +239,14 @@ func (m *OffsetCommitRequestPartition) SetDefaults() {
 // offsetCommitRequestSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type offsetCommitRequestSlabs struct {
-	offsetCommitRequestPartitionList codec.Slab[OffsetCommitRequestPartition]
+	Partition codec.Slab[OffsetCommitRequestPartition]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *OffsetCommitRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 7 { // not flexible
 		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
-		b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationIdOrMemberEpoch))
+		b = codec.AppendInt32(b, m.GenerationIdOrMemberEpoch)
 		b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 		if version >= 7 {
 			b = e.ClassicNullString(b, m.GroupInstanceId, "GroupInstanceId")
@@ -250,7 +254,7 @@ func (m *OffsetCommitRequest) encode(e *codec.Encoder, b []byte, version int16) 
 			return e.NotInVersion("GroupInstanceId")
 		}
 		if version <= 4 {
-			b = binary.BigEndian.AppendUint64(b, uint64(m.RetentionTimeMs))
+			b = codec.AppendInt64(b, m.RetentionTimeMs)
 		}
 
 		b = codec.AppendClassicLen(b, len(m.Topics))
@@ -271,7 +275,7 @@ func (m *OffsetCommitRequest) encode(e *codec.Encoder, b []byte, version int16) 
 
 	// From here on, the version is flexible.
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationIdOrMemberEpoch))
+	b = codec.AppendInt32(b, m.GenerationIdOrMemberEpoch)
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 	b = e.CompactNullString(b, m.GroupInstanceId, "GroupInstanceId")
 
@@ -288,7 +292,7 @@ func (m *OffsetCommitRequest) encode(e *codec.Encoder, b []byte, version int16) 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *OffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitRequestSlabs) int {
 	form := codec.FormOf(version >= 8)
@@ -297,8 +301,6 @@ func (m *OffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, version 
 	i = d.String(b, i, form, &m.MemberId, "MemberId")
 	if version >= 7 {
 		i = d.NullString(b, i, form, &m.GroupInstanceId, "GroupInstanceId")
-	} else {
-		m.GroupInstanceId = kwire.NullString{}
 	}
 	if version <= 4 {
 		m.RetentionTimeMs, i = d.Int64(b, i, "RetentionTimeMs")
@@ -306,13 +308,7 @@ func (m *OffsetCommitRequest) decode(d *codec.Decoder, b []byte, i int, version 
 		m.RetentionTimeMs = -1
 	}
 
-	n, i := d.ArrayLen(b, i, form, 2, "Topics") // checks that the input has 2+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[OffsetCommitRequestTopic](n, &slabs.offsetCommitRequestPartitionList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, form, 2, &m.Topics, &slabs.Partition, "Topics")
 	if version <= 7 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
@@ -341,12 +337,12 @@ func (m *OffsetCommitRequestTopic) encodeClassic(e *codec.Encoder, b []byte, ver
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 12)
-		p := b[len(b)-12:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint64(p[4:], uint64(elem.CommittedOffset))
+		p := codec.LastRun(b, 12)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutInt64(4, elem.CommittedOffset)
 
 		if version >= 6 {
-			b = binary.BigEndian.AppendUint32(b, uint32(elem.CommittedLeaderEpoch))
+			b = codec.AppendInt32(b, elem.CommittedLeaderEpoch)
 		}
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.CommittedMetadata), "CommittedMetadata"), elem.CommittedMetadata)
 		if !elem.UnknownTags.IsEmpty() {
@@ -366,41 +362,34 @@ func (m *OffsetCommitRequestTopic) encodeClassic(e *codec.Encoder, b []byte, ver
 // decodeClassic is for versions before 8.
 func (m *OffsetCommitRequestTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
-	m.TopicId = kwire.UUID{}
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 14, "Partitions") // checks that the input has 14+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetCommitRequestPartitionList.Make(n, remaining, (len(b)-i)/14)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 14, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 12 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 CommittedOffset:8"), "Partitions", j)
 		}
-		p := b[i : i+12]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.CommittedOffset = int64(binary.BigEndian.Uint64(p[4:]))
+		p := codec.RunAt(b, i, 12)
+		elem.PartitionIndex = p.Int32(0)
+		elem.CommittedOffset = p.Int64(4)
 		i += 12
 
 		if version >= 6 {
 			if len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "CommittedLeaderEpoch:4"), "Partitions", j)
 			}
-			elem.CommittedLeaderEpoch = int32(binary.BigEndian.Uint32(b[i:]))
+			elem.CommittedLeaderEpoch = codec.RunAt(b, i, 4).Int32(0)
 			i += 4
 		} else {
 			elem.CommittedLeaderEpoch = -1
 		}
 
 		i = d.ClassicNullString(b, i, &elem.CommittedMetadata, "CommittedMetadata")
-		codec.DropTags(&elem.UnknownTags)
 		if i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -409,7 +398,7 @@ func (m *OffsetCommitRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, ve
 	if version <= 9 {
 		b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	} else {
-		b = append(b, m.TopicId[:]...)
+		b = codec.AppendUUID(b, m.TopicId)
 	}
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
@@ -419,10 +408,10 @@ func (m *OffsetCommitRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, ve
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 16)
-		p := b[len(b)-16:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint64(p[4:], uint64(elem.CommittedOffset))
-		binary.BigEndian.PutUint32(p[12:], uint32(elem.CommittedLeaderEpoch))
+		p := codec.LastRun(b, 16)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutInt64(4, elem.CommittedOffset)
+		p.PutInt32(12, elem.CommittedLeaderEpoch)
 
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.CommittedMetadata), "CommittedMetadata"), elem.CommittedMetadata)
 		b = e.UnknownTags(b, elem.UnknownTags)
@@ -438,35 +427,28 @@ func (m *OffsetCommitRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, ve
 func (m *OffsetCommitRequestTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitRequestSlabs, remaining int) int {
 	if version <= 9 {
 		i = d.CompactString(b, i, &m.Name, "Name")
-		m.TopicId = kwire.UUID{}
 	} else {
-		m.Name = ""
-
 		if i < 0 || len(b)-i < 16 {
 			return d.ShortRun(b, i, "TopicId:16")
 		}
-		m.TopicId = kwire.UUID(b[i:])
+		m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 		i += 16
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Partitions") // checks that the input has 18+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetCommitRequestPartitionList.Make(n, remaining, (len(b)-i)/18)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 18, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 CommittedOffset:8 CommittedLeaderEpoch:4"), "Partitions", j)
 		}
-		p := b[i : i+16]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.CommittedOffset = int64(binary.BigEndian.Uint64(p[4:]))
-		elem.CommittedLeaderEpoch = int32(binary.BigEndian.Uint32(p[12:]))
+		p := codec.RunAt(b, i, 16)
+		elem.PartitionIndex = p.Int32(0)
+		elem.CommittedOffset = p.Int64(4)
+		elem.CommittedLeaderEpoch = p.Int32(12)
 		i += 16
 
 		i = d.CompactNullString(b, i, &elem.CommittedMetadata, "CommittedMetadata")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -132,18 +130,24 @@ func (m *OffsetCommitResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *OffsetCommitResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *OffsetCommitResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *OffsetCommitResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 2 || version > 10 {
 		return codec.Unsupported(&offsetCommitResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs offsetCommitResponseSlabs
+	*m = OffsetCommitResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &offsetCommitResponseInfo, version)
 }
@@ -167,14 +171,14 @@ func (m *OffsetCommitResponsePartition) SetDefaults() { *m = OffsetCommitRespons
 // offsetCommitResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type offsetCommitResponseSlabs struct {
-	offsetCommitResponsePartitionList codec.Slab[OffsetCommitResponsePartition]
+	Partition codec.Slab[OffsetCommitResponsePartition]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *OffsetCommitResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 7 { // not flexible
 		if version >= 3 {
-			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+			b = codec.AppendInt32(b, m.ThrottleTimeMs)
 		}
 
 		b = codec.AppendClassicLen(b, len(m.Topics))
@@ -191,7 +195,7 @@ func (m *OffsetCommitResponse) encode(e *codec.Encoder, b []byte, version int16)
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -203,24 +207,16 @@ func (m *OffsetCommitResponse) encode(e *codec.Encoder, b []byte, version int16)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *OffsetCommitResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitResponseSlabs) int {
 	form := codec.FormOf(version >= 8)
 	if version >= 3 {
 		m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	} else {
-		m.ThrottleTimeMs = 0
 	}
 
-	n, i := d.ArrayLen(b, i, form, 2, "Topics") // checks that the input has 2+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[OffsetCommitResponseTopic](n, &slabs.offsetCommitResponsePartitionList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, form, 2, &m.Topics, &slabs.Partition, "Topics")
+	d.ExpectTopics(len(m.Topics))
 	if version <= 7 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
@@ -249,9 +245,9 @@ func (m *OffsetCommitResponseTopic) encodeClassic(e *codec.Encoder, b []byte, ve
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 6)
-		p := b[len(b)-6:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+		p := codec.LastRun(b, 6)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutErrorCode(4, elem.ErrorCode)
 
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
@@ -267,27 +263,19 @@ func (m *OffsetCommitResponseTopic) encodeClassic(e *codec.Encoder, b []byte, ve
 // decodeClassic is for versions before 8.
 func (m *OffsetCommitResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
-	m.TopicId = kwire.UUID{}
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Partitions") // checks that the input has 6+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetCommitResponsePartitionList.Make(n, remaining, (len(b)-i)/6)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 6, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 6 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2"), "Partitions", j)
 		}
-		p := b[i : i+6]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+		p := codec.RunAt(b, i, 6)
+		elem.PartitionIndex = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
 		i += 6
-
-		codec.DropTags(&elem.UnknownTags)
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -296,7 +284,7 @@ func (m *OffsetCommitResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, v
 	if version <= 9 {
 		b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	} else {
-		b = append(b, m.TopicId[:]...)
+		b = codec.AppendUUID(b, m.TopicId)
 	}
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
@@ -306,9 +294,9 @@ func (m *OffsetCommitResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, v
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 6)
-		p := b[len(b)-6:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+		p := codec.LastRun(b, 6)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutErrorCode(4, elem.ErrorCode)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -324,33 +312,26 @@ func (m *OffsetCommitResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, v
 func (m *OffsetCommitResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetCommitResponseSlabs, remaining int) int {
 	if version <= 9 {
 		i = d.CompactString(b, i, &m.Name, "Name")
-		m.TopicId = kwire.UUID{}
 	} else {
-		m.Name = ""
-
 		if i < 0 || len(b)-i < 16 {
 			return d.ShortRun(b, i, "TopicId:16")
 		}
-		m.TopicId = kwire.UUID(b[i:])
+		m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 		i += 16
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Partitions") // checks that the input has 7+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetCommitResponsePartitionList.Make(n, remaining, (len(b)-i)/7)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 7, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 6 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2"), "Partitions", j)
 		}
-		p := b[i : i+6]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+		p := codec.RunAt(b, i, 6)
+		elem.PartitionIndex = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
 		i += 6
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

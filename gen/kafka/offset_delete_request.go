@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -105,18 +103,24 @@ func (m *OffsetDeleteRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *OffsetDeleteRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *OffsetDeleteRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *OffsetDeleteRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&offsetDeleteRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs offsetDeleteRequestSlabs
+	*m = OffsetDeleteRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &offsetDeleteRequestInfo, version)
 }
@@ -140,7 +144,7 @@ func (m *OffsetDeleteRequestPartition) SetDefaults() { *m = OffsetDeleteRequestP
 // offsetDeleteRequestSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type offsetDeleteRequestSlabs struct {
-	offsetDeleteRequestPartitionList codec.Slab[OffsetDeleteRequestPartition]
+	Partition codec.Slab[OffsetDeleteRequestPartition]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -160,19 +164,13 @@ func (m *OffsetDeleteRequest) encode(e *codec.Encoder, b []byte, version int16) 
 	return b
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *OffsetDeleteRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetDeleteRequestSlabs) int {
 	i = d.ClassicString(b, i, &m.GroupId, "GroupId")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics") // checks that the input has 6+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[OffsetDeleteRequestTopic](n, &slabs.offsetDeleteRequestPartitionList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, codec.Classic, 6, &m.Topics, &slabs.Partition, "Topics")
+	d.ExpectTopics(len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 			return d.InElement(i, "Topics", j)
@@ -191,7 +189,7 @@ func (m *OffsetDeleteRequestTopic) encode(e *codec.Encoder, b []byte, version in
 	}
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
-		b = binary.BigEndian.AppendUint32(b, uint32(elem.PartitionIndex))
+		b = codec.AppendInt32(b, elem.PartitionIndex)
 	}
 
 	return b
@@ -200,17 +198,13 @@ func (m *OffsetDeleteRequestTopic) encode(e *codec.Encoder, b []byte, version in
 func (m *OffsetDeleteRequestTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetDeleteRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 4, "Partitions") // checks that the input has 4+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetDeleteRequestPartitionList.Make(n, remaining, (len(b)-i)/4)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 4, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4"), "Partitions", j)
 		}
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(b[i:]))
+		elem.PartitionIndex = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 	}
 

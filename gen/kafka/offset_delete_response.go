@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -113,18 +111,24 @@ func (m *OffsetDeleteResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *OffsetDeleteResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *OffsetDeleteResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *OffsetDeleteResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&offsetDeleteResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs offsetDeleteResponseSlabs
+	*m = OffsetDeleteResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &offsetDeleteResponseInfo, version)
 }
@@ -159,15 +163,15 @@ func (m *OffsetDeleteResponsePartition) SetDefaults() { *m = OffsetDeleteRespons
 // offsetDeleteResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type offsetDeleteResponseSlabs struct {
-	offsetDeleteResponsePartitionList codec.Slab[OffsetDeleteResponsePartition]
+	Partition codec.Slab[OffsetDeleteResponsePartition]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *OffsetDeleteResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint16(p, uint16(m.ErrorCode))
-	binary.BigEndian.PutUint32(p[2:], uint32(m.ThrottleTimeMs))
+	p := codec.LastRun(b, 6)
+	p.PutErrorCode(0, m.ErrorCode)
+	p.PutInt32(2, m.ThrottleTimeMs)
 
 	b = codec.AppendClassicLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -179,20 +183,14 @@ func (m *OffsetDeleteResponse) encode(e *codec.Encoder, b []byte, version int16)
 	return b
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *OffsetDeleteResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetDeleteResponseSlabs) int {
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Topics") // checks that the input has 6+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[OffsetDeleteResponseTopic](n, &slabs.offsetDeleteResponsePartitionList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, codec.Classic, 6, &m.Topics, &slabs.Partition, "Topics")
+	d.ExpectTopics(len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 			return d.InElement(i, "Topics", j)
@@ -212,9 +210,9 @@ func (m *OffsetDeleteResponseTopic) encode(e *codec.Encoder, b []byte, version i
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 6)
-		p := b[len(b)-6:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+		p := codec.LastRun(b, 6)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutErrorCode(4, elem.ErrorCode)
 	}
 
 	return b
@@ -223,19 +221,15 @@ func (m *OffsetDeleteResponseTopic) encode(e *codec.Encoder, b []byte, version i
 func (m *OffsetDeleteResponseTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetDeleteResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 6, "Partitions") // checks that the input has 6+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetDeleteResponsePartitionList.Make(n, remaining, (len(b)-i)/6)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 6, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 6 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2"), "Partitions", j)
 		}
-		p := b[i : i+6]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+		p := codec.RunAt(b, i, 6)
+		elem.PartitionIndex = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
 		i += 6
 	}
 

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -219,18 +217,24 @@ func (m *OffsetFetchRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *OffsetFetchRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *OffsetFetchRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *OffsetFetchRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 10 {
 		return codec.Unsupported(&offsetFetchRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs offsetFetchRequestSlabs
+	*m = OffsetFetchRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &offsetFetchRequestInfo, version)
 }
@@ -271,8 +275,8 @@ func (m *OffsetFetchRequestTopics) SetDefaults() { *m = OffsetFetchRequestTopics
 // offsetFetchRequestSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type offsetFetchRequestSlabs struct {
-	int32s                       codec.Slab[int32]
-	offsetFetchRequestTopicsList codec.Slab[OffsetFetchRequestTopics]
+	Topics codec.Slab[OffsetFetchRequestTopics]
+	int32s codec.Slab[int32]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -350,42 +354,30 @@ func (m *OffsetFetchRequest) encode(e *codec.Encoder, b []byte, version int16) [
 	}
 
 	if version >= 7 {
-		b = append(b, codec.BoolByte(m.RequireStable))
+		b = codec.AppendBool(b, m.RequireStable)
 	} else if m.RequireStable {
 		return e.NotInVersion("RequireStable")
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *OffsetFetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchRequestSlabs) int {
 	form := codec.FormOf(version >= 6)
-	var n int
 	if version <= 7 {
 		i = d.String(b, i, form, &m.GroupId, "GroupId")
 
-		n, i = d.ArrayLen(b, i, form|codec.Nullable, 3, "Topics") // checks that the input has 3+ bytes per element
-		d.ExpectTopics(n)
-		if n < 0 && version <= 1 {
+		i = codec.Array(d, b, i, form|codec.Nullable, 3, &m.Topics, "Topics")
+		d.ExpectTopics(len(m.Topics))
+		if m.Topics == nil && version <= 1 {
 			return d.NullAt(i, codec.NullWidth(form), "Topics")
-		}
-		if n < 0 {
-			m.Topics = nil
-		} else {
-			if n > cap(m.Topics) || m.Topics == nil {
-				m.Topics = make([]OffsetFetchRequestTopic, n)
-			} else if n > len(m.Topics) {
-				clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-			}
-			m.Topics = m.Topics[:n]
 		}
 		if version <= 5 { // not flexible
 			for j, list := 0, m.Topics; j < len(list); j++ {
 				elem := &list[j]
 				i = d.ClassicString(b, i, &elem.Name, "Name")
 				i = d.ClassicInt32s(b, i, &elem.PartitionIndexes, &slabs.int32s, len(m.Topics)-j, "PartitionIndexes")
-				codec.DropTags(&elem.UnknownTags)
 				if i < 0 {
 					return d.InElement(i, "Topics", j)
 				}
@@ -395,26 +387,17 @@ func (m *OffsetFetchRequest) decode(d *codec.Decoder, b []byte, i int, version i
 				elem := &list[j]
 				i = d.CompactString(b, i, &elem.Name, "Name")
 				i = d.CompactInt32s(b, i, &elem.PartitionIndexes, &slabs.int32s, len(m.Topics)-j, "PartitionIndexes")
-				if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+				if codec.NoTags(b, i) {
 					i++ // skip the tag count, 0
 				} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 					return d.InElement(i, "Topics", j)
 				}
 			}
 		}
-
-		m.Groups = nil
 	} else {
-		m.GroupId = ""
 		m.Topics = []OffsetFetchRequestTopic{}
 
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "Groups") // checks that the input has 3+ bytes per element
-		if n > cap(m.Groups) || m.Groups == nil {
-			m.Groups = codec.MakeOuter[OffsetFetchRequestGroup](n, &slabs.offsetFetchRequestTopicsList)
-		} else if n > len(m.Groups) {
-			clear(m.Groups[len(m.Groups):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.Groups = m.Groups[:n]
+		i = codec.OuterArray(d, b, i, codec.Compact, 3, &m.Groups, &slabs.Topics, "Groups")
 		for j := range m.Groups {
 			if i = m.Groups[j].decode(d, b, i, version, slabs, len(m.Groups)-j); i < 0 {
 				return d.InElement(i, "Groups", j)
@@ -424,8 +407,6 @@ func (m *OffsetFetchRequest) decode(d *codec.Decoder, b []byte, i int, version i
 
 	if version >= 7 {
 		m.RequireStable, i = d.Bool(b, i, "RequireStable")
-	} else {
-		m.RequireStable = false
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
@@ -434,7 +415,7 @@ func (m *OffsetFetchRequestGroup) encode(e *codec.Encoder, b []byte, version int
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	if version >= 9 {
 		b = e.CompactNullString(b, m.MemberId, "MemberId")
-		b = binary.BigEndian.AppendUint32(b, uint32(m.MemberEpoch))
+		b = codec.AppendInt32(b, m.MemberEpoch)
 	}
 
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.Topics))
@@ -446,7 +427,7 @@ func (m *OffsetFetchRequestGroup) encode(e *codec.Encoder, b []byte, version int
 		if version <= 9 {
 			b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
 		} else {
-			b = append(b, elem.TopicId[:]...)
+			b = codec.AppendUUID(b, elem.TopicId)
 		}
 		b = codec.AppendCompactInt32s(b, elem.PartitionIndexes)
 		b = e.UnknownTags(b, elem.UnknownTags)
@@ -467,42 +448,28 @@ func (m *OffsetFetchRequestGroup) decode(d *codec.Decoder, b []byte, i int, vers
 		if i < 0 || len(b)-i < 4 {
 			return d.ShortRun(b, i, "MemberEpoch:4")
 		}
-		m.MemberEpoch = int32(binary.BigEndian.Uint32(b[i:]))
+		m.MemberEpoch = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 	} else {
-		m.MemberId = kwire.NullString{}
 		m.MemberEpoch = -1
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 2, "Topics") // checks that the input has 2+ bytes per element
-	if n < 0 {
-		m.Topics = nil
-	} else {
-		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = slabs.offsetFetchRequestTopicsList.Make(n, remaining, (len(b)-i)/2)
-		} else if n > len(m.Topics) {
-			clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.Topics = m.Topics[:n]
-	}
+	i = codec.InnerArray(d, b, i, codec.Compact|codec.Nullable, 2, &m.Topics, &slabs.Topics, remaining, "Topics")
 	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j, list := 0, m.Topics; j < len(list); j++ {
 		elem := &list[j]
 		if version <= 9 {
 			i = d.CompactString(b, i, &elem.Name, "Name")
-			elem.TopicId = kwire.UUID{}
 		} else {
-			elem.Name = ""
-
 			if i < 0 || len(b)-i < 16 {
 				return d.InElement(d.ShortRun(b, i, "TopicId:16"), "Topics", j)
 			}
-			elem.TopicId = kwire.UUID(b[i:])
+			elem.TopicId = codec.RunAt(b, i, 16).UUID(0)
 			i += 16
 		}
 
 		i = d.CompactInt32s(b, i, &elem.PartitionIndexes, &slabs.int32s, topicsLeft-j, "PartitionIndexes")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Topics", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -271,18 +269,24 @@ func (m *OffsetFetchResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *OffsetFetchResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *OffsetFetchResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *OffsetFetchResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 10 {
 		return codec.Unsupported(&offsetFetchResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs offsetFetchResponseSlabs
+	*m = OffsetFetchResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &offsetFetchResponseInfo, version)
 }
@@ -343,16 +347,16 @@ func (m *OffsetFetchResponsePartitions) SetDefaults() {
 // offsetFetchResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type offsetFetchResponseSlabs struct {
-	offsetFetchResponsePartitionList  codec.Slab[OffsetFetchResponsePartition]
-	offsetFetchResponsePartitionsList codec.Slab[OffsetFetchResponsePartitions]
-	offsetFetchResponseTopicsList     codec.Slab[OffsetFetchResponseTopics]
+	Partition  codec.Slab[OffsetFetchResponsePartition]
+	Partitions codec.Slab[OffsetFetchResponsePartitions]
+	Topics     codec.Slab[OffsetFetchResponseTopics]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *OffsetFetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 5 { // not flexible
 		if version >= 3 {
-			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+			b = codec.AppendInt32(b, m.ThrottleTimeMs)
 		}
 
 		b = codec.AppendClassicLen(b, len(m.Topics))
@@ -363,7 +367,7 @@ func (m *OffsetFetchResponse) encode(e *codec.Encoder, b []byte, version int16) 
 		}
 
 		if version >= 2 {
-			b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+			b = codec.AppendErrorCode(b, m.ErrorCode)
 		}
 		if len(m.Groups) != 0 {
 			return e.NotInVersion("Groups")
@@ -375,7 +379,7 @@ func (m *OffsetFetchResponse) encode(e *codec.Encoder, b []byte, version int16) 
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	if version <= 7 {
 		b = codec.AppendCompactLen(b, len(m.Topics))
@@ -385,7 +389,7 @@ func (m *OffsetFetchResponse) encode(e *codec.Encoder, b []byte, version int16) 
 			}
 		}
 
-		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendErrorCode(b, m.ErrorCode)
 		if len(m.Groups) != 0 {
 			return e.NotInVersion("Groups")
 		}
@@ -405,25 +409,16 @@ func (m *OffsetFetchResponse) encode(e *codec.Encoder, b []byte, version int16) 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *OffsetFetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs) int {
 	form := codec.FormOf(version >= 6)
-	var n int
 	if version >= 3 {
 		m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	} else {
-		m.ThrottleTimeMs = 0
 	}
 
 	if version <= 7 {
-		n, i = d.ArrayLen(b, i, form, 3, "Topics") // checks that the input has 3+ bytes per element
-		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = codec.MakeOuter[OffsetFetchResponseTopic](n, &slabs.offsetFetchResponsePartitionList)
-		} else if n > len(m.Topics) {
-			clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.Topics = m.Topics[:n]
+		i = codec.OuterArray(d, b, i, form, 3, &m.Topics, &slabs.Partition, "Topics")
 		if version <= 5 { // not flexible
 			for j := range m.Topics {
 				if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
@@ -437,31 +432,19 @@ func (m *OffsetFetchResponse) decode(d *codec.Decoder, b []byte, i int, version 
 				}
 			}
 		}
-	} else {
-		m.Topics = nil
 	}
 
 	if version >= 2 && version <= 7 {
 		m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-	} else {
-		m.ErrorCode = 0
 	}
 
 	if version >= 8 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "Groups") // checks that the input has 5+ bytes per element
-		if n > cap(m.Groups) || m.Groups == nil {
-			m.Groups = codec.MakeOuter[OffsetFetchResponseGroup](n, &slabs.offsetFetchResponseTopicsList)
-		} else if n > len(m.Groups) {
-			clear(m.Groups[len(m.Groups):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.Groups = m.Groups[:n]
+		i = codec.OuterArray(d, b, i, codec.Compact, 5, &m.Groups, &slabs.Topics, "Groups")
 		for j := range m.Groups {
 			if i = m.Groups[j].decode(d, b, i, version, slabs, len(m.Groups)-j); i < 0 {
 				return d.InElement(i, "Groups", j)
 			}
 		}
-	} else {
-		m.Groups = nil
 	}
 
 	return d.Tags(b, i, form, &m.UnknownTags)
@@ -478,15 +461,15 @@ func (m *OffsetFetchResponseTopic) encodeClassic(e *codec.Encoder, b []byte, ver
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 12)
-		p := b[len(b)-12:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint64(p[4:], uint64(elem.CommittedOffset))
+		p := codec.LastRun(b, 12)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutInt64(4, elem.CommittedOffset)
 
 		if version >= 5 {
-			b = binary.BigEndian.AppendUint32(b, uint32(elem.CommittedLeaderEpoch))
+			b = codec.AppendInt32(b, elem.CommittedLeaderEpoch)
 		}
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.Metadata), "Metadata"), elem.Metadata)
-		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+		b = codec.AppendErrorCode(b, elem.ErrorCode)
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
@@ -505,26 +488,22 @@ func (m *OffsetFetchResponseTopic) encodeClassic(e *codec.Encoder, b []byte, ver
 func (m *OffsetFetchResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 16, "Partitions") // checks that the input has 16+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetFetchResponsePartitionList.Make(n, remaining, (len(b)-i)/16)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 16, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 12 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 CommittedOffset:8"), "Partitions", j)
 		}
-		p := b[i : i+12]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.CommittedOffset = int64(binary.BigEndian.Uint64(p[4:]))
+		p := codec.RunAt(b, i, 12)
+		elem.PartitionIndex = p.Int32(0)
+		elem.CommittedOffset = p.Int64(4)
 		i += 12
 
 		if version >= 5 {
 			if len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "CommittedLeaderEpoch:4"), "Partitions", j)
 			}
-			elem.CommittedLeaderEpoch = int32(binary.BigEndian.Uint32(b[i:]))
+			elem.CommittedLeaderEpoch = codec.RunAt(b, i, 4).Int32(0)
 			i += 4
 		} else {
 			elem.CommittedLeaderEpoch = -1
@@ -535,13 +514,10 @@ func (m *OffsetFetchResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i i
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Partitions", j)
 		}
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+		elem.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 		i += 2
-
-		codec.DropTags(&elem.UnknownTags)
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -556,13 +532,13 @@ func (m *OffsetFetchResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, ve
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 16)
-		p := b[len(b)-16:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint64(p[4:], uint64(elem.CommittedOffset))
-		binary.BigEndian.PutUint32(p[12:], uint32(elem.CommittedLeaderEpoch))
+		p := codec.LastRun(b, 16)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutInt64(4, elem.CommittedOffset)
+		p.PutInt32(12, elem.CommittedLeaderEpoch)
 
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Metadata), "Metadata"), elem.Metadata)
-		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+		b = codec.AppendErrorCode(b, elem.ErrorCode)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Partitions", j)
@@ -576,20 +552,16 @@ func (m *OffsetFetchResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, ve
 func (m *OffsetFetchResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions") // checks that the input has 20+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetFetchResponsePartitionList.Make(n, remaining, (len(b)-i)/20)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 20, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 CommittedOffset:8 CommittedLeaderEpoch:4"), "Partitions", j)
 		}
-		p := b[i : i+16]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.CommittedOffset = int64(binary.BigEndian.Uint64(p[4:]))
-		elem.CommittedLeaderEpoch = int32(binary.BigEndian.Uint32(p[12:]))
+		p := codec.RunAt(b, i, 16)
+		elem.PartitionIndex = p.Int32(0)
+		elem.CommittedOffset = p.Int64(4)
+		elem.CommittedLeaderEpoch = p.Int32(12)
 		i += 16
 
 		i = d.CompactNullString(b, i, &elem.Metadata, "Metadata")
@@ -597,10 +569,10 @@ func (m *OffsetFetchResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i 
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Partitions", j)
 		}
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+		elem.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 		i += 2
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
@@ -623,20 +595,14 @@ func (m *OffsetFetchResponseGroup) encode(e *codec.Encoder, b []byte, version in
 		}
 	}
 
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *OffsetFetchResponseGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 2, "Topics") // checks that the input has 2+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.offsetFetchResponseTopicsList.Make(n, remaining, (len(b)-i)/2)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 2, &m.Topics, &slabs.Topics, remaining, "Topics")
 	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, topicsLeft-j); i < 0 {
@@ -647,7 +613,7 @@ func (m *OffsetFetchResponseGroup) decode(d *codec.Decoder, b []byte, i int, ver
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
@@ -657,7 +623,7 @@ func (m *OffsetFetchResponseTopics) encode(e *codec.Encoder, b []byte, version i
 	if version <= 9 {
 		b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	} else {
-		b = append(b, m.TopicId[:]...)
+		b = codec.AppendUUID(b, m.TopicId)
 	}
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
@@ -667,13 +633,13 @@ func (m *OffsetFetchResponseTopics) encode(e *codec.Encoder, b []byte, version i
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 16)
-		p := b[len(b)-16:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint64(p[4:], uint64(elem.CommittedOffset))
-		binary.BigEndian.PutUint32(p[12:], uint32(elem.CommittedLeaderEpoch))
+		p := codec.LastRun(b, 16)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutInt64(4, elem.CommittedOffset)
+		p.PutInt32(12, elem.CommittedLeaderEpoch)
 
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Metadata), "Metadata"), elem.Metadata)
-		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+		b = codec.AppendErrorCode(b, elem.ErrorCode)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Partitions", j)
@@ -686,31 +652,24 @@ func (m *OffsetFetchResponseTopics) encode(e *codec.Encoder, b []byte, version i
 func (m *OffsetFetchResponseTopics) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, remaining int) int {
 	if version <= 9 {
 		i = d.CompactString(b, i, &m.Name, "Name")
-		m.TopicId = kwire.UUID{}
 	} else {
-		m.Name = ""
-
 		if i < 0 || len(b)-i < 16 {
 			return d.ShortRun(b, i, "TopicId:16")
 		}
-		m.TopicId = kwire.UUID(b[i:])
+		m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 		i += 16
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions") // checks that the input has 20+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetFetchResponsePartitionsList.Make(n, remaining, (len(b)-i)/20)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 20, &m.Partitions, &slabs.Partitions, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 CommittedOffset:8 CommittedLeaderEpoch:4"), "Partitions", j)
 		}
-		p := b[i : i+16]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.CommittedOffset = int64(binary.BigEndian.Uint64(p[4:]))
-		elem.CommittedLeaderEpoch = int32(binary.BigEndian.Uint32(p[12:]))
+		p := codec.RunAt(b, i, 16)
+		elem.PartitionIndex = p.Int32(0)
+		elem.CommittedOffset = p.Int64(4)
+		elem.CommittedLeaderEpoch = p.Int32(12)
 		i += 16
 
 		i = d.CompactNullString(b, i, &elem.Metadata, "Metadata")
@@ -718,10 +677,10 @@ func (m *OffsetFetchResponseTopics) decode(d *codec.Decoder, b []byte, i int, ve
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Partitions", j)
 		}
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+		elem.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 		i += 2
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -154,18 +152,24 @@ func (m *OffsetForLeaderEpochRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *OffsetForLeaderEpochRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *OffsetForLeaderEpochRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *OffsetForLeaderEpochRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 2 || version > 4 {
 		return codec.Unsupported(&offsetForLeaderEpochRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs offsetForLeaderEpochRequestSlabs
+	*m = OffsetForLeaderEpochRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &offsetForLeaderEpochRequestInfo, version)
 }
@@ -201,14 +205,14 @@ func (m *OffsetForLeaderEpochRequestOffsetForLeaderPartition) SetDefaults() {
 // offsetForLeaderEpochRequestSlabs batches the allocations of nested slices.
 // See [codec.Slab].
 type offsetForLeaderEpochRequestSlabs struct {
-	offsetForLeaderEpochRequestOffsetForLeaderPartitionList codec.Slab[OffsetForLeaderEpochRequestOffsetForLeaderPartition]
+	OffsetForLeaderPartition codec.Slab[OffsetForLeaderEpochRequestOffsetForLeaderPartition]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *OffsetForLeaderEpochRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 3 { // not flexible
 		if version >= 3 {
-			b = binary.BigEndian.AppendUint32(b, uint32(m.ReplicaId))
+			b = codec.AppendInt32(b, m.ReplicaId)
 		}
 
 		b = codec.AppendClassicLen(b, len(m.Topics))
@@ -225,7 +229,7 @@ func (m *OffsetForLeaderEpochRequest) encode(e *codec.Encoder, b []byte, version
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ReplicaId))
+	b = codec.AppendInt32(b, m.ReplicaId)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -237,7 +241,7 @@ func (m *OffsetForLeaderEpochRequest) encode(e *codec.Encoder, b []byte, version
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *OffsetForLeaderEpochRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetForLeaderEpochRequestSlabs) int {
 	form := codec.FormOf(version >= 4)
@@ -247,14 +251,8 @@ func (m *OffsetForLeaderEpochRequest) decode(d *codec.Decoder, b []byte, i int, 
 		m.ReplicaId = -2
 	}
 
-	n, i := d.ArrayLen(b, i, form, 3, "Topics") // checks that the input has 3+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[OffsetForLeaderEpochRequestOffsetForLeaderTopic](n, &slabs.offsetForLeaderEpochRequestOffsetForLeaderPartitionList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, form, 3, &m.Topics, &slabs.OffsetForLeaderPartition, "Topics")
+	d.ExpectTopics(len(m.Topics))
 	if version <= 3 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
@@ -283,10 +281,10 @@ func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) encodeClassic(e *codec
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 12)
-		p := b[len(b)-12:]
-		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
-		binary.BigEndian.PutUint32(p[4:], uint32(elem.CurrentLeaderEpoch))
-		binary.BigEndian.PutUint32(p[8:], uint32(elem.LeaderEpoch))
+		p := codec.LastRun(b, 12)
+		p.PutInt32(0, elem.Partition)
+		p.PutInt32(4, elem.CurrentLeaderEpoch)
+		p.PutInt32(8, elem.LeaderEpoch)
 
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
@@ -303,26 +301,19 @@ func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) encodeClassic(e *codec
 func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetForLeaderEpochRequestSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Topic, "Topic")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 12, "Partitions") // checks that the input has 12+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetForLeaderEpochRequestOffsetForLeaderPartitionList.Make(n, remaining, (len(b)-i)/12)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 12, &m.Partitions, &slabs.OffsetForLeaderPartition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 12 {
 			return d.InElement(d.ShortRun(b, i, "Partition:4 CurrentLeaderEpoch:4 LeaderEpoch:4"), "Partitions", j)
 		}
-		p := b[i : i+12]
-		elem.Partition = int32(binary.BigEndian.Uint32(p))
-		elem.CurrentLeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
-		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[8:]))
+		p := codec.RunAt(b, i, 12)
+		elem.Partition = p.Int32(0)
+		elem.CurrentLeaderEpoch = p.Int32(4)
+		elem.LeaderEpoch = p.Int32(8)
 		i += 12
-
-		codec.DropTags(&elem.UnknownTags)
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -337,10 +328,10 @@ func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) encodeFlexible(e *code
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 12)
-		p := b[len(b)-12:]
-		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
-		binary.BigEndian.PutUint32(p[4:], uint32(elem.CurrentLeaderEpoch))
-		binary.BigEndian.PutUint32(p[8:], uint32(elem.LeaderEpoch))
+		p := codec.LastRun(b, 12)
+		p.PutInt32(0, elem.Partition)
+		p.PutInt32(4, elem.CurrentLeaderEpoch)
+		p.PutInt32(8, elem.LeaderEpoch)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -356,23 +347,19 @@ func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) encodeFlexible(e *code
 func (m *OffsetForLeaderEpochRequestOffsetForLeaderTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetForLeaderEpochRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Topic, "Topic")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "Partitions") // checks that the input has 13+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetForLeaderEpochRequestOffsetForLeaderPartitionList.Make(n, remaining, (len(b)-i)/13)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 13, &m.Partitions, &slabs.OffsetForLeaderPartition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 12 {
 			return d.InElement(d.ShortRun(b, i, "Partition:4 CurrentLeaderEpoch:4 LeaderEpoch:4"), "Partitions", j)
 		}
-		p := b[i : i+12]
-		elem.Partition = int32(binary.BigEndian.Uint32(p))
-		elem.CurrentLeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
-		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[8:]))
+		p := codec.RunAt(b, i, 12)
+		elem.Partition = p.Int32(0)
+		elem.CurrentLeaderEpoch = p.Int32(4)
+		elem.LeaderEpoch = p.Int32(8)
 		i += 12
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

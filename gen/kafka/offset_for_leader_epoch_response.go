@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -143,18 +141,24 @@ func (m *OffsetForLeaderEpochResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *OffsetForLeaderEpochResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *OffsetForLeaderEpochResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *OffsetForLeaderEpochResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 2 || version > 4 {
 		return codec.Unsupported(&offsetForLeaderEpochResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs offsetForLeaderEpochResponseSlabs
+	*m = OffsetForLeaderEpochResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &offsetForLeaderEpochResponseInfo, version)
 }
@@ -191,13 +195,13 @@ func (m *OffsetForLeaderEpochResponseEpochEndOffset) SetDefaults() {
 // offsetForLeaderEpochResponseSlabs batches the allocations of nested slices.
 // See [codec.Slab].
 type offsetForLeaderEpochResponseSlabs struct {
-	offsetForLeaderEpochResponseEpochEndOffsetList codec.Slab[OffsetForLeaderEpochResponseEpochEndOffset]
+	EpochEndOffset codec.Slab[OffsetForLeaderEpochResponseEpochEndOffset]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *OffsetForLeaderEpochResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 3 { // not flexible
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 		b = codec.AppendClassicLen(b, len(m.Topics))
 		for j := range m.Topics {
@@ -213,7 +217,7 @@ func (m *OffsetForLeaderEpochResponse) encode(e *codec.Encoder, b []byte, versio
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -225,20 +229,14 @@ func (m *OffsetForLeaderEpochResponse) encode(e *codec.Encoder, b []byte, versio
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *OffsetForLeaderEpochResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetForLeaderEpochResponseSlabs) int {
 	form := codec.FormOf(version >= 4)
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.ArrayLen(b, i, form, 3, "Topics") // checks that the input has 3+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[OffsetForLeaderEpochResponseOffsetForLeaderTopicResult](n, &slabs.offsetForLeaderEpochResponseEpochEndOffsetList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, form, 3, &m.Topics, &slabs.EpochEndOffset, "Topics")
+	d.ExpectTopics(len(m.Topics))
 	if version <= 3 { // not flexible
 		for j := range m.Topics {
 			if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
@@ -267,11 +265,11 @@ func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) encodeClassic(e
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 18)
-		p := b[len(b)-18:]
-		binary.BigEndian.PutUint16(p, uint16(elem.ErrorCode))
-		binary.BigEndian.PutUint32(p[2:], uint32(elem.Partition))
-		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderEpoch))
-		binary.BigEndian.PutUint64(p[10:], uint64(elem.EndOffset))
+		p := codec.LastRun(b, 18)
+		p.PutErrorCode(0, elem.ErrorCode)
+		p.PutInt32(2, elem.Partition)
+		p.PutInt32(6, elem.LeaderEpoch)
+		p.PutInt64(10, elem.EndOffset)
 
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
@@ -288,27 +286,20 @@ func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) encodeClassic(e
 func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetForLeaderEpochResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Topic, "Topic")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 18, "Partitions") // checks that the input has 18+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetForLeaderEpochResponseEpochEndOffsetList.Make(n, remaining, (len(b)-i)/18)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 18, &m.Partitions, &slabs.EpochEndOffset, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 18 {
 			return d.InElement(d.ShortRun(b, i, "ErrorCode:2 Partition:4 LeaderEpoch:4 EndOffset:8"), "Partitions", j)
 		}
-		p := b[i : i+18]
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p))
-		elem.Partition = int32(binary.BigEndian.Uint32(p[2:]))
-		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[6:]))
-		elem.EndOffset = int64(binary.BigEndian.Uint64(p[10:]))
+		p := codec.RunAt(b, i, 18)
+		elem.ErrorCode = p.ErrorCode(0)
+		elem.Partition = p.Int32(2)
+		elem.LeaderEpoch = p.Int32(6)
+		elem.EndOffset = p.Int64(10)
 		i += 18
-
-		codec.DropTags(&elem.UnknownTags)
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -323,11 +314,11 @@ func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) encodeFlexible(
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 18)
-		p := b[len(b)-18:]
-		binary.BigEndian.PutUint16(p, uint16(elem.ErrorCode))
-		binary.BigEndian.PutUint32(p[2:], uint32(elem.Partition))
-		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderEpoch))
-		binary.BigEndian.PutUint64(p[10:], uint64(elem.EndOffset))
+		p := codec.LastRun(b, 18)
+		p.PutErrorCode(0, elem.ErrorCode)
+		p.PutInt32(2, elem.Partition)
+		p.PutInt32(6, elem.LeaderEpoch)
+		p.PutInt64(10, elem.EndOffset)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -343,24 +334,20 @@ func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) encodeFlexible(
 func (m *OffsetForLeaderEpochResponseOffsetForLeaderTopicResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetForLeaderEpochResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Topic, "Topic")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "Partitions") // checks that the input has 19+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetForLeaderEpochResponseEpochEndOffsetList.Make(n, remaining, (len(b)-i)/19)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 19, &m.Partitions, &slabs.EpochEndOffset, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 18 {
 			return d.InElement(d.ShortRun(b, i, "ErrorCode:2 Partition:4 LeaderEpoch:4 EndOffset:8"), "Partitions", j)
 		}
-		p := b[i : i+18]
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p))
-		elem.Partition = int32(binary.BigEndian.Uint32(p[2:]))
-		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[6:]))
-		elem.EndOffset = int64(binary.BigEndian.Uint64(p[10:]))
+		p := codec.RunAt(b, i, 18)
+		elem.ErrorCode = p.ErrorCode(0)
+		elem.Partition = p.Int32(2)
+		elem.LeaderEpoch = p.Int32(6)
+		elem.EndOffset = p.Int64(10)
 		i += 18
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

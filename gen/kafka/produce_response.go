@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -301,18 +299,24 @@ func (m *ProduceResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ProduceResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ProduceResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ProduceResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 3 || version > 13 {
 		return codec.Unsupported(&produceResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs produceResponseSlabs
+	*m = ProduceResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &produceResponseInfo, version)
 }
@@ -394,9 +398,9 @@ func (m *ProduceResponseNodeEndpoint) SetDefaults() { *m = ProduceResponseNodeEn
 // produceResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type produceResponseSlabs struct {
-	produceResponseBatchIndexAndErrorMessageList codec.Slab[ProduceResponseBatchIndexAndErrorMessage]
-	produceResponseLeaderIdAndEpochList          codec.Slab[ProduceResponseLeaderIdAndEpoch]
-	produceResponsePartitionProduceResponseList  codec.Slab[ProduceResponsePartitionProduceResponse]
+	BatchIndexAndErrorMessage codec.Slab[ProduceResponseBatchIndexAndErrorMessage]
+	LeaderIdAndEpoch          codec.Slab[ProduceResponseLeaderIdAndEpoch]
+	PartitionProduceResponse  codec.Slab[ProduceResponsePartitionProduceResponse]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -409,7 +413,7 @@ func (m *ProduceResponse) encode(e *codec.Encoder, b []byte, version int16) []by
 			}
 		}
 
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+		b = codec.AppendInt32(b, m.ThrottleTimeMs)
 		if len(m.NodeEndpoints) != 0 {
 			return e.NotInVersion("NodeEndpoints")
 		}
@@ -427,7 +431,7 @@ func (m *ProduceResponse) encode(e *codec.Encoder, b []byte, version int16) []by
 		}
 	}
 
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 	if version <= 9 {
 		if len(m.NodeEndpoints) != 0 {
 			return e.NotInVersion("NodeEndpoints")
@@ -466,17 +470,11 @@ func (m *ProduceResponse) encodeTags(e *codec.Encoder, b []byte, version int16) 
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ProduceResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs) int {
 	form := codec.FormOf(version >= 9)
-	n, i := d.ArrayLen(b, i, form, 2, "Responses") // checks that the input has 2+ bytes per element
-	if n > cap(m.Responses) || m.Responses == nil {
-		m.Responses = codec.MakeOuter[ProduceResponseTopicProduceResponse](n, &slabs.produceResponsePartitionProduceResponseList)
-	} else if n > len(m.Responses) {
-		clear(m.Responses[len(m.Responses):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Responses = m.Responses[:n]
+	i = codec.OuterArray(d, b, i, form, 2, &m.Responses, &slabs.PartitionProduceResponse, "Responses")
 	if version <= 8 { // not flexible
 		for j := range m.Responses {
 			if i = m.Responses[j].decodeClassic(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
@@ -492,27 +490,18 @@ func (m *ProduceResponse) decode(d *codec.Decoder, b []byte, i int, version int1
 	}
 
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	if version <= 8 {
-		m.NodeEndpoints = nil
-	}
 
 	if version <= 8 {
-		m.UnknownTags = kwire.Tags{}
 		return i
 	}
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.NodeEndpoints = nil
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *ProduceResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs) int {
-	var found [1]bool
-	var n int
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -522,12 +511,9 @@ func (m *ProduceResponse) decodeTags(d *codec.Decoder, b []byte, i int, version 
 				t.NotInVersion("NodeEndpoints")
 				continue
 			}
-			found[0], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 11, "NodeEndpoints") // checks that the input has 11+ bytes per element
-			if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
-				m.NodeEndpoints = make([]ProduceResponseNodeEndpoint, n)
-			}
-			m.NodeEndpoints = m.NodeEndpoints[:n]
+			i = t.Start
+			m.NodeEndpoints = nil
+			i = codec.Array(d, t.Bytes, i, codec.Compact, 11, &m.NodeEndpoints, "NodeEndpoints")
 			for j := range m.NodeEndpoints {
 				if i = m.NodeEndpoints[j].decode(d, t.Bytes, i, version); i < 0 {
 					return d.InElement(i, "NodeEndpoints", j)
@@ -537,10 +523,6 @@ func (m *ProduceResponse) decodeTags(d *codec.Decoder, b []byte, i int, version 
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
-	}
-
-	if !found[0] {
-		m.NodeEndpoints = nil
 	}
 	return t.End(d)
 }
@@ -568,15 +550,8 @@ func (m *ProduceResponseTopicProduceResponse) encodeClassic(e *codec.Encoder, b 
 // decodeClassic is for versions before 9.
 func (m *ProduceResponseTopicProduceResponse) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
-	m.TopicId = kwire.UUID{}
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 22, "PartitionResponses") // checks that the input has 22+ bytes per element
-	if n > cap(m.PartitionResponses) || m.PartitionResponses == nil {
-		m.PartitionResponses = slabs.produceResponsePartitionProduceResponseList.Make(n, remaining, (len(b)-i)/22)
-	} else if n > len(m.PartitionResponses) {
-		clear(m.PartitionResponses[len(m.PartitionResponses):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.PartitionResponses = m.PartitionResponses[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 22, &m.PartitionResponses, &slabs.PartitionProduceResponse, remaining, "PartitionResponses")
 	partitionResponsesLeft := codec.Groups(remaining, len(m.PartitionResponses))
 	for j := range m.PartitionResponses {
 		if i = m.PartitionResponses[j].decodeClassic(d, b, i, version, slabs, partitionResponsesLeft-j); i < 0 {
@@ -584,7 +559,6 @@ func (m *ProduceResponseTopicProduceResponse) decodeClassic(d *codec.Decoder, b 
 		}
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -593,7 +567,7 @@ func (m *ProduceResponseTopicProduceResponse) encodeFlexible(e *codec.Encoder, b
 	if version <= 12 {
 		b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	} else {
-		b = append(b, m.TopicId[:]...)
+		b = codec.AppendUUID(b, m.TopicId)
 	}
 
 	b = codec.AppendCompactLen(b, len(m.PartitionResponses))
@@ -613,24 +587,15 @@ func (m *ProduceResponseTopicProduceResponse) encodeFlexible(e *codec.Encoder, b
 func (m *ProduceResponseTopicProduceResponse) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs, remaining int) int {
 	if version <= 12 {
 		i = d.CompactString(b, i, &m.Name, "Name")
-		m.TopicId = kwire.UUID{}
 	} else {
-		m.Name = ""
-
 		if i < 0 || len(b)-i < 16 {
 			return d.ShortRun(b, i, "TopicId:16")
 		}
-		m.TopicId = kwire.UUID(b[i:])
+		m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 		i += 16
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 33, "PartitionResponses") // checks that the input has 33+ bytes per element
-	if n > cap(m.PartitionResponses) || m.PartitionResponses == nil {
-		m.PartitionResponses = slabs.produceResponsePartitionProduceResponseList.Make(n, remaining, (len(b)-i)/33)
-	} else if n > len(m.PartitionResponses) {
-		clear(m.PartitionResponses[len(m.PartitionResponses):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.PartitionResponses = m.PartitionResponses[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 33, &m.PartitionResponses, &slabs.PartitionProduceResponse, remaining, "PartitionResponses")
 	partitionResponsesLeft := codec.Groups(remaining, len(m.PartitionResponses))
 	for j := range m.PartitionResponses {
 		if i = m.PartitionResponses[j].decodeFlexible(d, b, i, version, slabs, partitionResponsesLeft-j); i < 0 {
@@ -644,21 +609,21 @@ func (m *ProduceResponseTopicProduceResponse) decodeFlexible(d *codec.Decoder, b
 // encodeClassic is for versions before 9.
 func (m *ProduceResponsePartitionProduceResponse) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 22)
-	p := b[len(b)-22:]
-	binary.BigEndian.PutUint32(p, uint32(m.Index))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	binary.BigEndian.PutUint64(p[6:], uint64(m.BaseOffset))
-	binary.BigEndian.PutUint64(p[14:], uint64(m.LogAppendTimeMs))
+	p := codec.LastRun(b, 22)
+	p.PutInt32(0, m.Index)
+	p.PutErrorCode(4, m.ErrorCode)
+	p.PutInt64(6, m.BaseOffset)
+	p.PutInt64(14, m.LogAppendTimeMs)
 
 	if version >= 5 {
-		b = binary.BigEndian.AppendUint64(b, uint64(m.LogStartOffset))
+		b = codec.AppendInt64(b, m.LogStartOffset)
 	}
 
 	if version >= 8 {
 		b = codec.AppendClassicLen(b, len(m.RecordErrors))
 		for j, list := 0, m.RecordErrors; j < len(list); j++ {
 			elem := &list[j]
-			b = binary.BigEndian.AppendUint32(b, uint32(elem.BatchIndex))
+			b = codec.AppendInt32(b, elem.BatchIndex)
 			b = e.ClassicNullString(b, elem.BatchIndexErrorMessage, "BatchIndexErrorMessage")
 			if !elem.UnknownTags.IsEmpty() {
 				return e.InElement(e.NotFlexible(), "RecordErrors", j)
@@ -682,73 +647,62 @@ func (m *ProduceResponsePartitionProduceResponse) encodeClassic(e *codec.Encoder
 
 // decodeClassic is for versions before 9.
 func (m *ProduceResponsePartitionProduceResponse) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs, remaining int) int {
-	var n int
 	if len(b)-i < 22 {
 		return d.ShortRun(b, i, "Index:4 ErrorCode:2 BaseOffset:8 LogAppendTimeMs:8")
 	}
-	p := b[i : i+22]
-	m.Index = int32(binary.BigEndian.Uint32(p))
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
-	m.BaseOffset = int64(binary.BigEndian.Uint64(p[6:]))
-	m.LogAppendTimeMs = int64(binary.BigEndian.Uint64(p[14:]))
+	p := codec.RunAt(b, i, 22)
+	m.Index = p.Int32(0)
+	m.ErrorCode = p.ErrorCode(4)
+	m.BaseOffset = p.Int64(6)
+	m.LogAppendTimeMs = p.Int64(14)
 	i += 22
 
 	if version >= 5 {
 		if len(b)-i < 8 {
 			return d.ShortRun(b, i, "LogStartOffset:8")
 		}
-		m.LogStartOffset = int64(binary.BigEndian.Uint64(b[i:]))
+		m.LogStartOffset = codec.RunAt(b, i, 8).Int64(0)
 		i += 8
 	} else {
 		m.LogStartOffset = -1
 	}
 
 	if version >= 8 {
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 6, "RecordErrors") // checks that the input has 6+ bytes per element
-		if n > cap(m.RecordErrors) || m.RecordErrors == nil {
-			m.RecordErrors = slabs.produceResponseBatchIndexAndErrorMessageList.Make(n, remaining, (len(b)-i)/6)
-		}
-		m.RecordErrors = m.RecordErrors[:n]
+		i = codec.InnerArray(d, b, i, codec.Classic, 6, &m.RecordErrors, &slabs.BatchIndexAndErrorMessage, remaining, "RecordErrors")
 		for j, list := 0, m.RecordErrors; j < len(list); j++ {
 			elem := &list[j]
 			if len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "BatchIndex:4"), "RecordErrors", j)
 			}
-			elem.BatchIndex = int32(binary.BigEndian.Uint32(b[i:]))
+			elem.BatchIndex = codec.RunAt(b, i, 4).Int32(0)
 			i += 4
 
 			i = d.ClassicNullString(b, i, &elem.BatchIndexErrorMessage, "BatchIndexErrorMessage")
-			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "RecordErrors", j)
 			}
 		}
 
 		i = d.ClassicNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-	} else {
-		m.RecordErrors = nil
-		m.ErrorMessage = kwire.NullString{}
 	}
 
-	m.CurrentLeader = nil
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
 // encodeFlexible is for version 9 and later.
 func (m *ProduceResponsePartitionProduceResponse) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 30)
-	p := b[len(b)-30:]
-	binary.BigEndian.PutUint32(p, uint32(m.Index))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
-	binary.BigEndian.PutUint64(p[6:], uint64(m.BaseOffset))
-	binary.BigEndian.PutUint64(p[14:], uint64(m.LogAppendTimeMs))
-	binary.BigEndian.PutUint64(p[22:], uint64(m.LogStartOffset))
+	p := codec.LastRun(b, 30)
+	p.PutInt32(0, m.Index)
+	p.PutErrorCode(4, m.ErrorCode)
+	p.PutInt64(6, m.BaseOffset)
+	p.PutInt64(14, m.LogAppendTimeMs)
+	p.PutInt64(22, m.LogStartOffset)
 
 	b = codec.AppendCompactLen(b, len(m.RecordErrors))
 	for j, list := 0, m.RecordErrors; j < len(list); j++ {
 		elem := &list[j]
-		b = binary.BigEndian.AppendUint32(b, uint32(elem.BatchIndex))
+		b = codec.AppendInt32(b, elem.BatchIndex)
 		b = e.CompactNullString(b, elem.BatchIndexErrorMessage, "BatchIndexErrorMessage")
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -794,29 +748,25 @@ func (m *ProduceResponsePartitionProduceResponse) decodeFlexible(d *codec.Decode
 	if len(b)-i < 30 {
 		return d.ShortRun(b, i, "Index:4 ErrorCode:2 BaseOffset:8 LogAppendTimeMs:8 LogStartOffset:8")
 	}
-	p := b[i : i+30]
-	m.Index = int32(binary.BigEndian.Uint32(p))
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
-	m.BaseOffset = int64(binary.BigEndian.Uint64(p[6:]))
-	m.LogAppendTimeMs = int64(binary.BigEndian.Uint64(p[14:]))
-	m.LogStartOffset = int64(binary.BigEndian.Uint64(p[22:]))
+	p := codec.RunAt(b, i, 30)
+	m.Index = p.Int32(0)
+	m.ErrorCode = p.ErrorCode(4)
+	m.BaseOffset = p.Int64(6)
+	m.LogAppendTimeMs = p.Int64(14)
+	m.LogStartOffset = p.Int64(22)
 	i += 30
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "RecordErrors") // checks that the input has 6+ bytes per element
-	if n > cap(m.RecordErrors) || m.RecordErrors == nil {
-		m.RecordErrors = slabs.produceResponseBatchIndexAndErrorMessageList.Make(n, remaining, (len(b)-i)/6)
-	}
-	m.RecordErrors = m.RecordErrors[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 6, &m.RecordErrors, &slabs.BatchIndexAndErrorMessage, remaining, "RecordErrors")
 	for j, list := 0, m.RecordErrors; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "BatchIndex:4"), "RecordErrors", j)
 		}
-		elem.BatchIndex = int32(binary.BigEndian.Uint32(b[i:]))
+		elem.BatchIndex = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 
 		i = d.CompactNullString(b, i, &elem.BatchIndexErrorMessage, "BatchIndexErrorMessage")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "RecordErrors", j)
@@ -825,18 +775,14 @@ func (m *ProduceResponsePartitionProduceResponse) decodeFlexible(d *codec.Decode
 
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.CurrentLeader = nil
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs, remaining)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *ProduceResponsePartitionProduceResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs, remaining int) int {
-	var found [1]bool
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -846,19 +792,13 @@ func (m *ProduceResponsePartitionProduceResponse) decodeTags(d *codec.Decoder, b
 				t.NotInVersion("CurrentLeader")
 				continue
 			}
-			found[0], i = true, t.Start
-			if m.CurrentLeader == nil {
-				m.CurrentLeader = codec.New(&slabs.produceResponseLeaderIdAndEpochList, remaining, (len(b)-i)/9)
-			}
+			i = t.Start
+			m.CurrentLeader = codec.New(d, &slabs.LeaderIdAndEpoch, remaining, len(b)-i, 9)
 			i = d.InField(m.CurrentLeader.decode(d, t.Bytes, i, version), "CurrentLeader")
 			t.Done(i, "CurrentLeader")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
-	}
-
-	if !found[0] {
-		m.CurrentLeader = nil
 	}
 	return t.End(d)
 }
@@ -872,9 +812,9 @@ func (m *ProduceResponseLeaderIdAndEpoch) isDefault() bool {
 
 func (m *ProduceResponseLeaderIdAndEpoch) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 8)
-	p := b[len(b)-8:]
-	binary.BigEndian.PutUint32(p, uint32(m.LeaderId))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderEpoch))
+	p := codec.LastRun(b, 8)
+	p.PutInt32(0, m.LeaderId)
+	p.PutInt32(4, m.LeaderEpoch)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
@@ -883,18 +823,18 @@ func (m *ProduceResponseLeaderIdAndEpoch) decode(d *codec.Decoder, b []byte, i i
 	if len(b)-i < 8 {
 		return d.ShortRun(b, i, "LeaderId:4 LeaderEpoch:4")
 	}
-	p := b[i : i+8]
-	m.LeaderId = int32(binary.BigEndian.Uint32(p))
-	m.LeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
+	p := codec.RunAt(b, i, 8)
+	m.LeaderId = p.Int32(0)
+	m.LeaderEpoch = p.Int32(4)
 	i += 8
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *ProduceResponseNodeEndpoint) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
+	b = codec.AppendInt32(b, m.NodeId)
 	b = append(e.CompactStringLen(b, len(m.Host), "Host"), m.Host...)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.Port))
+	b = codec.AppendInt32(b, m.Port)
 	b = e.CompactNullString(b, m.Rack, "Rack")
 	return e.UnknownTags(b, m.UnknownTags)
 }
@@ -903,7 +843,7 @@ func (m *ProduceResponseNodeEndpoint) decode(d *codec.Decoder, b []byte, i int, 
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "NodeId:4")
 	}
-	m.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
+	m.NodeId = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	i = d.CompactString(b, i, &m.Host, "Host")
@@ -911,7 +851,7 @@ func (m *ProduceResponseNodeEndpoint) decode(d *codec.Decoder, b []byte, i int, 
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "Port:4")
 	}
-	m.Port = int32(binary.BigEndian.Uint32(b[i:]))
+	m.Port = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	i = d.CompactNullString(b, i, &m.Rack, "Rack")

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -97,16 +95,22 @@ func (m *PushTelemetryRequest) EncodeBuffers(v *kwire.Vector, version int16) ([]
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *PushTelemetryRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *PushTelemetryRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *PushTelemetryRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&pushTelemetryRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = PushTelemetryRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &pushTelemetryRequestInfo, version)
 }
@@ -114,18 +118,17 @@ func (m *PushTelemetryRequest) DecodeWith(src []byte, version int16, flags kwire
 // encode appends m to b, and records the first error in e.
 func (m *PushTelemetryRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 22)
-	p := b[len(b)-22:]
-	copy(p, m.ClientInstanceId[:])
-	binary.BigEndian.PutUint32(p[16:], uint32(m.SubscriptionId))
-	p[20] = codec.BoolByte(m.Terminating)
-	p[21] = byte(m.CompressionType)
+	p := codec.LastRun(b, 22)
+	p.PutUUID(0, m.ClientInstanceId)
+	p.PutInt32(16, m.SubscriptionId)
+	p.PutBool(20, m.Terminating)
+	p.PutInt8(21, m.CompressionType)
 
-	b = codec.AppendCompactLen(b, len(m.Metrics))
-	b = e.Content(b, m.Metrics)
+	b = e.CompactBytes(b, codec.Compact, m.Metrics)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *PushTelemetryRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ClientInstanceId, i = d.UUID(b, i, "ClientInstanceId")

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -107,18 +105,24 @@ func (m *ReadShareGroupStateRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ReadShareGroupStateRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ReadShareGroupStateRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ReadShareGroupStateRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&readShareGroupStateRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
 	var slabs readShareGroupStateRequestSlabs
+	*m = ReadShareGroupStateRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &readShareGroupStateRequestInfo, version)
 }
@@ -150,7 +154,7 @@ func (m *ReadShareGroupStateRequestPartitionData) SetDefaults() {
 // readShareGroupStateRequestSlabs batches the allocations of nested slices.
 // See [codec.Slab].
 type readShareGroupStateRequestSlabs struct {
-	readShareGroupStateRequestPartitionDataList codec.Slab[ReadShareGroupStateRequestPartitionData]
+	PartitionData codec.Slab[ReadShareGroupStateRequestPartitionData]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -170,18 +174,12 @@ func (m *ReadShareGroupStateRequest) encode(e *codec.Encoder, b []byte, version 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ReadShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[ReadShareGroupStateRequestReadStateData](n, &slabs.readShareGroupStateRequestPartitionDataList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 18, &m.Topics, &slabs.PartitionData, "Topics")
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 			return d.InElement(i, "Topics", j)
@@ -192,15 +190,15 @@ func (m *ReadShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int, v
 }
 
 func (m *ReadShareGroupStateRequestReadStateData) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 8)
-		p := b[len(b)-8:]
-		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
-		binary.BigEndian.PutUint32(p[4:], uint32(elem.LeaderEpoch))
+		p := codec.LastRun(b, 8)
+		p.PutInt32(0, elem.Partition)
+		p.PutInt32(4, elem.LeaderEpoch)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -216,25 +214,21 @@ func (m *ReadShareGroupStateRequestReadStateData) decode(d *codec.Decoder, b []b
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
-	m.TopicId = kwire.UUID(b[i:])
+	m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "Partitions") // checks that the input has 9+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.readShareGroupStateRequestPartitionDataList.Make(n, remaining, (len(b)-i)/9)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 9, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 8 {
 			return d.InElement(d.ShortRun(b, i, "Partition:4 LeaderEpoch:4"), "Partitions", j)
 		}
-		p := b[i : i+8]
-		elem.Partition = int32(binary.BigEndian.Uint32(p))
-		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
+		p := codec.RunAt(b, i, 8)
+		elem.Partition = p.Int32(0)
+		elem.LeaderEpoch = p.Int32(4)
 		i += 8
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -146,18 +144,24 @@ func (m *ReadShareGroupStateResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ReadShareGroupStateResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ReadShareGroupStateResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ReadShareGroupStateResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&readShareGroupStateResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs readShareGroupStateResponseSlabs
+	*m = ReadShareGroupStateResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &readShareGroupStateResponseInfo, version)
 }
@@ -200,8 +204,8 @@ func (m *ReadShareGroupStateResponseStateBatch) SetDefaults() {
 // readShareGroupStateResponseSlabs batches the allocations of nested slices.
 // See [codec.Slab].
 type readShareGroupStateResponseSlabs struct {
-	readShareGroupStateResponsePartitionResultList codec.Slab[ReadShareGroupStateResponsePartitionResult]
-	readShareGroupStateResponseStateBatchList      codec.Slab[ReadShareGroupStateResponseStateBatch]
+	PartitionResult codec.Slab[ReadShareGroupStateResponsePartitionResult]
+	StateBatch      codec.Slab[ReadShareGroupStateResponseStateBatch]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -216,16 +220,10 @@ func (m *ReadShareGroupStateResponse) encode(e *codec.Encoder, b []byte, version
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ReadShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateResponseSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results") // checks that the input has 18+ bytes per element
-	if n > cap(m.Results) || m.Results == nil {
-		m.Results = codec.MakeOuter[ReadShareGroupStateResponseReadStateResult](n, &slabs.readShareGroupStateResponsePartitionResultList)
-	} else if n > len(m.Results) {
-		clear(m.Results[len(m.Results):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Results = m.Results[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 18, &m.Results, &slabs.PartitionResult, "Results")
 	for j := range m.Results {
 		if i = m.Results[j].decode(d, b, i, version, slabs, len(m.Results)-j); i < 0 {
 			return d.InElement(i, "Results", j)
@@ -236,7 +234,7 @@ func (m *ReadShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int, 
 }
 
 func (m *ReadShareGroupStateResponseReadStateResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j := range m.Partitions {
@@ -252,16 +250,10 @@ func (m *ReadShareGroupStateResponseReadStateResult) decode(d *codec.Decoder, b 
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
-	m.TopicId = kwire.UUID(b[i:])
+	m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 21, "Partitions") // checks that the input has 21+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.readShareGroupStateResponsePartitionResultList.Make(n, remaining, (len(b)-i)/21)
-	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 21, &m.Partitions, &slabs.PartitionResult, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
@@ -274,16 +266,16 @@ func (m *ReadShareGroupStateResponseReadStateResult) decode(d *codec.Decoder, b 
 
 func (m *ReadShareGroupStateResponsePartitionResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.Partition))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.Partition)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 
 	b = codec.Extend(b, 12)
-	p = b[len(b)-12:]
-	binary.BigEndian.PutUint32(p, uint32(m.StateEpoch))
-	binary.BigEndian.PutUint64(p[4:], uint64(m.StartOffset))
+	p = codec.LastRun(b, 12)
+	p.PutInt32(0, m.StateEpoch)
+	p.PutInt64(4, m.StartOffset)
 
 	b = codec.AppendCompactLen(b, len(m.StateBatches))
 	if e.Failed() {
@@ -292,11 +284,11 @@ func (m *ReadShareGroupStateResponsePartitionResult) encode(e *codec.Encoder, b 
 	for j, list := 0, m.StateBatches; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 19)
-		p := b[len(b)-19:]
-		binary.BigEndian.PutUint64(p, uint64(elem.FirstOffset))
-		binary.BigEndian.PutUint64(p[8:], uint64(elem.LastOffset))
-		p[16] = byte(elem.DeliveryState)
-		binary.BigEndian.PutUint16(p[17:], uint16(elem.DeliveryCount))
+		p := codec.LastRun(b, 19)
+		p.PutInt64(0, elem.FirstOffset)
+		p.PutInt64(8, elem.LastOffset)
+		p.PutInt8(16, elem.DeliveryState)
+		p.PutInt16(17, elem.DeliveryCount)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -312,9 +304,9 @@ func (m *ReadShareGroupStateResponsePartitionResult) decode(d *codec.Decoder, b 
 	if len(b)-i < 6 {
 		return d.ShortRun(b, i, "Partition:4 ErrorCode:2")
 	}
-	p := b[i : i+6]
-	m.Partition = int32(binary.BigEndian.Uint32(p))
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+	p := codec.RunAt(b, i, 6)
+	m.Partition = p.Int32(0)
+	m.ErrorCode = p.ErrorCode(4)
 	i += 6
 
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
@@ -322,29 +314,25 @@ func (m *ReadShareGroupStateResponsePartitionResult) decode(d *codec.Decoder, b 
 	if i < 0 || len(b)-i < 12 {
 		return d.ShortRun(b, i, "StateEpoch:4 StartOffset:8")
 	}
-	p = b[i : i+12]
-	m.StateEpoch = int32(binary.BigEndian.Uint32(p))
-	m.StartOffset = int64(binary.BigEndian.Uint64(p[4:]))
+	p = codec.RunAt(b, i, 12)
+	m.StateEpoch = p.Int32(0)
+	m.StartOffset = p.Int64(4)
 	i += 12
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "StateBatches") // checks that the input has 20+ bytes per element
-	if n > cap(m.StateBatches) || m.StateBatches == nil {
-		m.StateBatches = slabs.readShareGroupStateResponseStateBatchList.Make(n, remaining, (len(b)-i)/20)
-	}
-	m.StateBatches = m.StateBatches[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 20, &m.StateBatches, &slabs.StateBatch, remaining, "StateBatches")
 	for j, list := 0, m.StateBatches; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 19 {
 			return d.InElement(d.ShortRun(b, i, "FirstOffset:8 LastOffset:8 DeliveryState:1 DeliveryCount:2"), "StateBatches", j)
 		}
-		p := b[i : i+19]
-		elem.FirstOffset = int64(binary.BigEndian.Uint64(p))
-		elem.LastOffset = int64(binary.BigEndian.Uint64(p[8:]))
-		elem.DeliveryState = int8(p[16])
-		elem.DeliveryCount = int16(binary.BigEndian.Uint16(p[17:]))
+		p := codec.RunAt(b, i, 19)
+		elem.FirstOffset = p.Int64(0)
+		elem.LastOffset = p.Int64(8)
+		elem.DeliveryState = p.Int8(16)
+		elem.DeliveryCount = p.Int16(17)
 		i += 19
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "StateBatches", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -111,18 +109,24 @@ func (m *ReadShareGroupStateSummaryRequest) EncodedSize(version int16) (int, err
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ReadShareGroupStateSummaryRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ReadShareGroupStateSummaryRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ReadShareGroupStateSummaryRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&readShareGroupStateSummaryRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
 	var slabs readShareGroupStateSummaryRequestSlabs
+	*m = ReadShareGroupStateSummaryRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &readShareGroupStateSummaryRequestInfo, version)
 }
@@ -154,7 +158,7 @@ func (m *ReadShareGroupStateSummaryRequestPartitionData) SetDefaults() {
 // readShareGroupStateSummaryRequestSlabs batches the allocations of nested
 // slices. See [codec.Slab].
 type readShareGroupStateSummaryRequestSlabs struct {
-	readShareGroupStateSummaryRequestPartitionDataList codec.Slab[ReadShareGroupStateSummaryRequestPartitionData]
+	PartitionData codec.Slab[ReadShareGroupStateSummaryRequestPartitionData]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -174,18 +178,12 @@ func (m *ReadShareGroupStateSummaryRequest) encode(e *codec.Encoder, b []byte, v
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ReadShareGroupStateSummaryRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateSummaryRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[ReadShareGroupStateSummaryRequestReadStateSummaryData](n, &slabs.readShareGroupStateSummaryRequestPartitionDataList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 18, &m.Topics, &slabs.PartitionData, "Topics")
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 			return d.InElement(i, "Topics", j)
@@ -196,15 +194,15 @@ func (m *ReadShareGroupStateSummaryRequest) decode(d *codec.Decoder, b []byte, i
 }
 
 func (m *ReadShareGroupStateSummaryRequestReadStateSummaryData) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 8)
-		p := b[len(b)-8:]
-		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
-		binary.BigEndian.PutUint32(p[4:], uint32(elem.LeaderEpoch))
+		p := codec.LastRun(b, 8)
+		p.PutInt32(0, elem.Partition)
+		p.PutInt32(4, elem.LeaderEpoch)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -220,25 +218,21 @@ func (m *ReadShareGroupStateSummaryRequestReadStateSummaryData) decode(d *codec.
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
-	m.TopicId = kwire.UUID(b[i:])
+	m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "Partitions") // checks that the input has 9+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.readShareGroupStateSummaryRequestPartitionDataList.Make(n, remaining, (len(b)-i)/9)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 9, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 8 {
 			return d.InElement(d.ShortRun(b, i, "Partition:4 LeaderEpoch:4"), "Partitions", j)
 		}
-		p := b[i : i+8]
-		elem.Partition = int32(binary.BigEndian.Uint32(p))
-		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
+		p := codec.RunAt(b, i, 8)
+		elem.Partition = p.Int32(0)
+		elem.LeaderEpoch = p.Int32(4)
 		i += 8
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

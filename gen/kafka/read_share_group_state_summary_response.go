@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -133,18 +131,24 @@ func (m *ReadShareGroupStateSummaryResponse) EncodedSize(version int16) (int, er
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ReadShareGroupStateSummaryResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ReadShareGroupStateSummaryResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ReadShareGroupStateSummaryResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&readShareGroupStateSummaryResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs readShareGroupStateSummaryResponseSlabs
+	*m = ReadShareGroupStateSummaryResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &readShareGroupStateSummaryResponseInfo, version)
 }
@@ -180,7 +184,7 @@ func (m *ReadShareGroupStateSummaryResponsePartitionResult) SetDefaults() {
 // readShareGroupStateSummaryResponseSlabs batches the allocations of nested
 // slices. See [codec.Slab].
 type readShareGroupStateSummaryResponseSlabs struct {
-	readShareGroupStateSummaryResponsePartitionResultList codec.Slab[ReadShareGroupStateSummaryResponsePartitionResult]
+	PartitionResult codec.Slab[ReadShareGroupStateSummaryResponsePartitionResult]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -195,16 +199,10 @@ func (m *ReadShareGroupStateSummaryResponse) encode(e *codec.Encoder, b []byte, 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ReadShareGroupStateSummaryResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateSummaryResponseSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Results") // checks that the input has 18+ bytes per element
-	if n > cap(m.Results) || m.Results == nil {
-		m.Results = codec.MakeOuter[ReadShareGroupStateSummaryResponseReadStateSummaryResult](n, &slabs.readShareGroupStateSummaryResponsePartitionResultList)
-	} else if n > len(m.Results) {
-		clear(m.Results[len(m.Results):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Results = m.Results[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 18, &m.Results, &slabs.PartitionResult, "Results")
 	for j := range m.Results {
 		if i = m.Results[j].decode(d, b, i, version, slabs, len(m.Results)-j); i < 0 {
 			return d.InElement(i, "Results", j)
@@ -215,26 +213,26 @@ func (m *ReadShareGroupStateSummaryResponse) decode(d *codec.Decoder, b []byte, 
 }
 
 func (m *ReadShareGroupStateSummaryResponseReadStateSummaryResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 6)
-		p := b[len(b)-6:]
-		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
-		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+		p := codec.LastRun(b, 6)
+		p.PutInt32(0, elem.Partition)
+		p.PutErrorCode(4, elem.ErrorCode)
 
 		b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
 
 		b = codec.Extend(b, 16)
-		p = b[len(b)-16:]
-		binary.BigEndian.PutUint32(p, uint32(elem.StateEpoch))
-		binary.BigEndian.PutUint32(p[4:], uint32(elem.LeaderEpoch))
-		binary.BigEndian.PutUint64(p[8:], uint64(elem.StartOffset))
+		p = codec.LastRun(b, 16)
+		p.PutInt32(0, elem.StateEpoch)
+		p.PutInt32(4, elem.LeaderEpoch)
+		p.PutInt64(8, elem.StartOffset)
 
 		if version >= 1 {
-			b = binary.BigEndian.AppendUint32(b, uint32(elem.DeliveryCompleteCount))
+			b = codec.AppendInt32(b, elem.DeliveryCompleteCount)
 		}
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -249,22 +247,18 @@ func (m *ReadShareGroupStateSummaryResponseReadStateSummaryResult) decode(d *cod
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
-	m.TopicId = kwire.UUID(b[i:])
+	m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 24, "Partitions") // checks that the input has 24+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.readShareGroupStateSummaryResponsePartitionResultList.Make(n, remaining, (len(b)-i)/24)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 24, &m.Partitions, &slabs.PartitionResult, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 6 {
 			return d.InElement(d.ShortRun(b, i, "Partition:4 ErrorCode:2"), "Partitions", j)
 		}
-		p := b[i : i+6]
-		elem.Partition = int32(binary.BigEndian.Uint32(p))
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+		p := codec.RunAt(b, i, 6)
+		elem.Partition = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
 		i += 6
 
 		i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
@@ -272,23 +266,23 @@ func (m *ReadShareGroupStateSummaryResponseReadStateSummaryResult) decode(d *cod
 		if i < 0 || len(b)-i < 16 {
 			return d.InElement(d.ShortRun(b, i, "StateEpoch:4 LeaderEpoch:4 StartOffset:8"), "Partitions", j)
 		}
-		p = b[i : i+16]
-		elem.StateEpoch = int32(binary.BigEndian.Uint32(p))
-		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
-		elem.StartOffset = int64(binary.BigEndian.Uint64(p[8:]))
+		p = codec.RunAt(b, i, 16)
+		elem.StateEpoch = p.Int32(0)
+		elem.LeaderEpoch = p.Int32(4)
+		elem.StartOffset = p.Int64(8)
 		i += 16
 
 		if version >= 1 {
 			if len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "DeliveryCompleteCount:4"), "Partitions", j)
 			}
-			elem.DeliveryCompleteCount = int32(binary.BigEndian.Uint32(b[i:]))
+			elem.DeliveryCompleteCount = codec.RunAt(b, i, 4).Int32(0)
 			i += 4
 		} else {
 			elem.DeliveryCompleteCount = -1
 		}
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

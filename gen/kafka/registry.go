@@ -11,7 +11,7 @@ import (
 
 // If this line does not compile, the version of kgen in go.mod does not support
 // this code. Regenerate the package, or require the kgen that generated it.
-const _ = codec.Generation5
+const _ = codec.Generation6
 
 // A Key is an API key, the number that identifies a type of request and its
 // response.
@@ -1355,7 +1355,7 @@ func SplitRequest(frame []byte) (header *RequestHeader, body []byte, err error) 
 // only the body is malformed, DecodeRequest returns the header along with the
 // error. [AppendRequestHeader] is the inverse.
 func DecodeRequest(frame []byte) (*RequestHeader, kwire.Message, error) {
-	return DecodeRequestWith(frame, 0)
+	return DecodeRequestIn(nil, frame, 0)
 }
 
 // DecodeResponse decodes a response into body. A frame does not contain the
@@ -1595,6 +1595,12 @@ func AppendRequestHeader(dst []byte, header *RequestHeader, body kwire.Message, 
 // DecodeRequestWith is like [DecodeRequest] but takes flags, which apply to the
 // header and the body.
 func DecodeRequestWith(frame []byte, flags kwire.DecodeFlags) (*RequestHeader, kwire.Message, error) {
+	return DecodeRequestIn(nil, frame, flags)
+}
+
+// DecodeRequestIn is like [DecodeRequestWith] but allocates the slices and nested structs
+// of the body in a [kwire.Arena]. The header remains valid after the arena is reset.
+func DecodeRequestIn(arena *kwire.Arena, frame []byte, flags kwire.DecodeFlags) (*RequestHeader, kwire.Message, error) {
 	key, version, err := kwire.PeekRequest(frame)
 	if err != nil {
 		return nil, nil, err
@@ -1608,12 +1614,18 @@ func DecodeRequestWith(frame []byte, flags kwire.DecodeFlags) (*RequestHeader, k
 	if err != nil {
 		return header, nil, codec.FrameError(frame, err)
 	}
-	return header, body, codec.FrameError(frame, body.DecodeWith(frame[n:], version, flags))
+	return header, body, codec.FrameError(frame, body.DecodeIn(arena, frame[n:], version, flags))
 }
 
 // DecodeResponseWith is like [DecodeResponse] but takes flags, which apply to
 // the header and the body.
 func DecodeResponseWith(frame []byte, body kwire.Message, version int16, flags kwire.DecodeFlags) (*ResponseHeader, error) {
+	return DecodeResponseIn(nil, frame, body, version, flags)
+}
+
+// DecodeResponseIn is like [DecodeResponseWith] but allocates the slices and nested structs
+// of the body in a [kwire.Arena]. The header remains valid after the arena is reset.
+func DecodeResponseIn(arena *kwire.Arena, frame []byte, body kwire.Message, version int16, flags kwire.DecodeFlags) (*ResponseHeader, error) {
 	if err := kwire.CheckKind(body, kwire.KindResponse); err != nil {
 		return nil, err
 	}
@@ -1622,5 +1634,5 @@ func DecodeResponseWith(frame []byte, body kwire.Message, version int16, flags k
 	if err != nil {
 		return nil, codec.FrameError(frame, err)
 	}
-	return header, codec.FrameError(frame, body.DecodeWith(frame[n:], version, flags))
+	return header, codec.FrameError(frame, body.DecodeIn(arena, frame[n:], version, flags))
 }

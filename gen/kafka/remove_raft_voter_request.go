@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -89,17 +87,23 @@ func (m *RemoveRaftVoterRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *RemoveRaftVoterRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RemoveRaftVoterRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *RemoveRaftVoterRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&removeRaftVoterRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
+	*m = RemoveRaftVoterRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &removeRaftVoterRequestInfo, version)
 }
@@ -109,14 +113,14 @@ func (m *RemoveRaftVoterRequest) encode(e *codec.Encoder, b []byte, version int1
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ClusterId), "ClusterId"), m.ClusterId)
 
 	b = codec.Extend(b, 20)
-	p := b[len(b)-20:]
-	binary.BigEndian.PutUint32(p, uint32(m.VoterId))
-	copy(p[4:], m.VoterDirectoryId[:])
+	p := codec.LastRun(b, 20)
+	p.PutInt32(0, m.VoterId)
+	p.PutUUID(4, m.VoterDirectoryId)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *RemoveRaftVoterRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactNullString(b, i, &m.ClusterId, "ClusterId")

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -95,16 +93,22 @@ func (m *RenewDelegationTokenRequest) EncodeBuffers(v *kwire.Vector, version int
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *RenewDelegationTokenRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RenewDelegationTokenRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *RenewDelegationTokenRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&renewDelegationTokenRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = RenewDelegationTokenRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &renewDelegationTokenRequestInfo, version)
 }
@@ -114,7 +118,7 @@ func (m *RenewDelegationTokenRequest) encode(e *codec.Encoder, b []byte, version
 	if version <= 1 { // not flexible
 		b = codec.AppendClassicLen(b, len(m.Hmac))
 		b = e.Content(b, m.Hmac)
-		b = binary.BigEndian.AppendUint64(b, uint64(m.RenewPeriodMs))
+		b = codec.AppendInt64(b, m.RenewPeriodMs)
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
@@ -122,13 +126,12 @@ func (m *RenewDelegationTokenRequest) encode(e *codec.Encoder, b []byte, version
 	}
 
 	// From here on, the version is flexible.
-	b = codec.AppendCompactLen(b, len(m.Hmac))
-	b = e.Content(b, m.Hmac)
-	b = binary.BigEndian.AppendUint64(b, uint64(m.RenewPeriodMs))
+	b = e.CompactBytes(b, codec.Compact, m.Hmac)
+	b = codec.AppendInt64(b, m.RenewPeriodMs)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *RenewDelegationTokenRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -91,16 +89,24 @@ func (m *RequestHeader) Encode(dst []byte, version int16) ([]byte, error) {
 func (m *RequestHeader) EncodedSize(version int16) (int, error) { return codec.EncodedSize(m, version) }
 
 // Decode replaces m with the message in src. See [kwire.Message].
-func (m *RequestHeader) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
+func (m *RequestHeader) Decode(src []byte, version int16) error {
+	return m.DecodeIn(nil, src, version, 0)
+}
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RequestHeader) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *RequestHeader) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&requestHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
+	*m = RequestHeader{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &requestHeaderInfo, version)
 }
@@ -112,8 +118,9 @@ func (m *RequestHeader) DecodePrefix(src []byte, version int16, flags kwire.Deco
 		return 0, codec.Unsupported(&requestHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(nil, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
+	*m = RequestHeader{}
 	i := m.decode(&d, src, 0, version)
 	return d.EndPrefix(i, &requestHeaderInfo, version)
 }
@@ -122,10 +129,10 @@ func (m *RequestHeader) DecodePrefix(src []byte, version int16, flags kwire.Deco
 func (m *RequestHeader) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 1 { // not flexible
 		b = codec.Extend(b, 8)
-		p := b[len(b)-8:]
-		binary.BigEndian.PutUint16(p, uint16(m.RequestApiKey))
-		binary.BigEndian.PutUint16(p[2:], uint16(m.RequestApiVersion))
-		binary.BigEndian.PutUint32(p[4:], uint32(m.CorrelationId))
+		p := codec.LastRun(b, 8)
+		p.PutInt16(0, m.RequestApiKey)
+		p.PutInt16(2, m.RequestApiVersion)
+		p.PutInt32(4, m.CorrelationId)
 
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ClientId), "ClientId"), m.ClientId)
 		if !m.UnknownTags.IsEmpty() {
@@ -136,30 +143,29 @@ func (m *RequestHeader) encode(e *codec.Encoder, b []byte, version int16) []byte
 
 	// From here on, the version is flexible.
 	b = codec.Extend(b, 8)
-	p := b[len(b)-8:]
-	binary.BigEndian.PutUint16(p, uint16(m.RequestApiKey))
-	binary.BigEndian.PutUint16(p[2:], uint16(m.RequestApiVersion))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.CorrelationId))
+	p := codec.LastRun(b, 8)
+	p.PutInt16(0, m.RequestApiKey)
+	p.PutInt16(2, m.RequestApiVersion)
+	p.PutInt32(4, m.CorrelationId)
 
 	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ClientId), "ClientId"), m.ClientId)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *RequestHeader) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	if version <= 1 { // not flexible
 		if len(b)-i < 8 {
 			return d.ShortRun(b, i, "RequestApiKey:2 RequestApiVersion:2 CorrelationId:4")
 		}
-		p := b[i : i+8]
-		m.RequestApiKey = int16(binary.BigEndian.Uint16(p))
-		m.RequestApiVersion = int16(binary.BigEndian.Uint16(p[2:]))
-		m.CorrelationId = int32(binary.BigEndian.Uint32(p[4:]))
+		p := codec.RunAt(b, i, 8)
+		m.RequestApiKey = p.Int16(0)
+		m.RequestApiVersion = p.Int16(2)
+		m.CorrelationId = p.Int32(4)
 		i += 8
 
 		i = d.ClassicNullString(b, i, &m.ClientId, "ClientId")
-		m.UnknownTags = kwire.Tags{}
 		return i
 	}
 
@@ -167,10 +173,10 @@ func (m *RequestHeader) decode(d *codec.Decoder, b []byte, i int, version int16)
 	if len(b)-i < 8 {
 		return d.ShortRun(b, i, "RequestApiKey:2 RequestApiVersion:2 CorrelationId:4")
 	}
-	p := b[i : i+8]
-	m.RequestApiKey = int16(binary.BigEndian.Uint16(p))
-	m.RequestApiVersion = int16(binary.BigEndian.Uint16(p[2:]))
-	m.CorrelationId = int32(binary.BigEndian.Uint32(p[4:]))
+	p := codec.RunAt(b, i, 8)
+	m.RequestApiKey = p.Int16(0)
+	m.RequestApiVersion = p.Int16(2)
+	m.CorrelationId = p.Int32(4)
 	i += 8
 
 	i = d.ClassicNullString(b, i, &m.ClientId, "ClientId")

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -62,16 +60,22 @@ func (m *ResponseHeader) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ResponseHeader) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ResponseHeader) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ResponseHeader) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&responseHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = ResponseHeader{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &responseHeaderInfo, version)
 }
@@ -83,7 +87,8 @@ func (m *ResponseHeader) DecodePrefix(src []byte, version int16, flags kwire.Dec
 		return 0, codec.Unsupported(&responseHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(nil, src, flags)
+	*m = ResponseHeader{}
 	i := m.decode(&d, src, 0, version)
 	return d.EndPrefix(i, &responseHeaderInfo, version)
 }
@@ -91,7 +96,7 @@ func (m *ResponseHeader) DecodePrefix(src []byte, version int16, flags kwire.Dec
 // encode appends m to b, and records the first error in e.
 func (m *ResponseHeader) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version == 0 { // not flexible
-		b = binary.BigEndian.AppendUint32(b, uint32(m.CorrelationId))
+		b = codec.AppendInt32(b, m.CorrelationId)
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
@@ -99,21 +104,20 @@ func (m *ResponseHeader) encode(e *codec.Encoder, b []byte, version int16) []byt
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.CorrelationId))
+	b = codec.AppendInt32(b, m.CorrelationId)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ResponseHeader) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	if version == 0 { // not flexible
 		if len(b)-i < 4 {
 			return d.ShortRun(b, i, "CorrelationId:4")
 		}
-		m.CorrelationId = int32(binary.BigEndian.Uint32(b[i:]))
+		m.CorrelationId = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 
-		m.UnknownTags = kwire.Tags{}
 		return i
 	}
 
@@ -121,7 +125,7 @@ func (m *ResponseHeader) decode(d *codec.Decoder, b []byte, i int, version int16
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "CorrelationId:4")
 	}
-	m.CorrelationId = int32(binary.BigEndian.Uint32(b[i:]))
+	m.CorrelationId = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	return d.UnknownTags(b, i, &m.UnknownTags)

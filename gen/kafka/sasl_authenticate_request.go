@@ -83,16 +83,22 @@ func (m *SaslAuthenticateRequest) EncodeBuffers(v *kwire.Vector, version int16) 
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *SaslAuthenticateRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *SaslAuthenticateRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *SaslAuthenticateRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&saslAuthenticateRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = SaslAuthenticateRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &saslAuthenticateRequestInfo, version)
 }
@@ -109,12 +115,11 @@ func (m *SaslAuthenticateRequest) encode(e *codec.Encoder, b []byte, version int
 	}
 
 	// From here on, the version is flexible.
-	b = codec.AppendCompactLen(b, len(m.AuthBytes))
-	b = e.Content(b, m.AuthBytes)
+	b = e.CompactBytes(b, codec.Compact, m.AuthBytes)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *SaslAuthenticateRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)

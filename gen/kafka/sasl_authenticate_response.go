@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -110,17 +108,23 @@ func (m *SaslAuthenticateResponse) EncodeBuffers(v *kwire.Vector, version int16)
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *SaslAuthenticateResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *SaslAuthenticateResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *SaslAuthenticateResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&saslAuthenticateResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
+	*m = SaslAuthenticateResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &saslAuthenticateResponseInfo, version)
 }
@@ -128,12 +132,12 @@ func (m *SaslAuthenticateResponse) DecodeWith(src []byte, version int16, flags k
 // encode appends m to b, and records the first error in e.
 func (m *SaslAuthenticateResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 1 { // not flexible
-		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendErrorCode(b, m.ErrorCode)
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 		b = codec.AppendClassicLen(b, len(m.AuthBytes))
 		b = e.Content(b, m.AuthBytes)
 		if version >= 1 {
-			b = binary.BigEndian.AppendUint64(b, uint64(m.SessionLifetimeMs))
+			b = codec.AppendInt64(b, m.SessionLifetimeMs)
 		}
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
@@ -142,15 +146,14 @@ func (m *SaslAuthenticateResponse) encode(e *codec.Encoder, b []byte, version in
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
-	b = codec.AppendCompactLen(b, len(m.AuthBytes))
-	b = e.Content(b, m.AuthBytes)
-	b = binary.BigEndian.AppendUint64(b, uint64(m.SessionLifetimeMs))
+	b = e.CompactBytes(b, codec.Compact, m.AuthBytes)
+	b = codec.AppendInt64(b, m.SessionLifetimeMs)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *SaslAuthenticateResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 2)
@@ -159,8 +162,6 @@ func (m *SaslAuthenticateResponse) decode(d *codec.Decoder, b []byte, i int, ver
 	i = d.Bytes(b, i, form, &m.AuthBytes, "AuthBytes")
 	if version >= 1 {
 		m.SessionLifetimeMs, i = d.Int64(b, i, "SessionLifetimeMs")
-	} else {
-		m.SessionLifetimeMs = 0
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }

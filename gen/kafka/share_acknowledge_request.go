@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -183,18 +181,24 @@ func (m *ShareAcknowledgeRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ShareAcknowledgeRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareAcknowledgeRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ShareAcknowledgeRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&shareAcknowledgeRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs shareAcknowledgeRequestSlabs
+	*m = ShareAcknowledgeRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &shareAcknowledgeRequestInfo, version)
 }
@@ -249,18 +253,18 @@ func (m *ShareAcknowledgeRequestAcknowledgementBatch) SetDefaults() {
 // shareAcknowledgeRequestSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type shareAcknowledgeRequestSlabs struct {
-	int8s                                           codec.Slab[int8]
-	shareAcknowledgeRequestAcknowledgePartitionList codec.Slab[ShareAcknowledgeRequestAcknowledgePartition]
-	shareAcknowledgeRequestAcknowledgementBatchList codec.Slab[ShareAcknowledgeRequestAcknowledgementBatch]
+	AcknowledgePartition codec.Slab[ShareAcknowledgeRequestAcknowledgePartition]
+	AcknowledgementBatch codec.Slab[ShareAcknowledgeRequestAcknowledgementBatch]
+	int8s                codec.Slab[int8]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *ShareAcknowledgeRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.CompactNullString(b, m.GroupId, "GroupId")
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.MemberId), "MemberId"), m.MemberId)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ShareSessionEpoch))
+	b = codec.AppendInt32(b, m.ShareSessionEpoch)
 	if version >= 2 {
-		b = append(b, codec.BoolByte(m.IsRenewAck))
+		b = codec.AppendBool(b, m.IsRenewAck)
 	} else if m.IsRenewAck {
 		return e.NotInVersion("IsRenewAck")
 	}
@@ -278,7 +282,7 @@ func (m *ShareAcknowledgeRequest) encode(e *codec.Encoder, b []byte, version int
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ShareAcknowledgeRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareAcknowledgeRequestSlabs) int {
 	i = d.CompactNullString(b, i, &m.GroupId, "GroupId")
@@ -286,17 +290,9 @@ func (m *ShareAcknowledgeRequest) decode(d *codec.Decoder, b []byte, i int, vers
 	m.ShareSessionEpoch, i = d.Int32(b, i, "ShareSessionEpoch")
 	if version >= 2 {
 		m.IsRenewAck, i = d.Bool(b, i, "IsRenewAck")
-	} else {
-		m.IsRenewAck = false
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[ShareAcknowledgeRequestAcknowledgeTopic](n, &slabs.shareAcknowledgeRequestAcknowledgePartitionList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 18, &m.Topics, &slabs.AcknowledgePartition, "Topics")
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 			return d.InElement(i, "Topics", j)
@@ -307,7 +303,7 @@ func (m *ShareAcknowledgeRequest) decode(d *codec.Decoder, b []byte, i int, vers
 }
 
 func (m *ShareAcknowledgeRequestAcknowledgeTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j := range m.Partitions {
@@ -323,16 +319,10 @@ func (m *ShareAcknowledgeRequestAcknowledgeTopic) decode(d *codec.Decoder, b []b
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
-	m.TopicId = kwire.UUID(b[i:])
+	m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Partitions") // checks that the input has 6+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.shareAcknowledgeRequestAcknowledgePartitionList.Make(n, remaining, (len(b)-i)/6)
-	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 6, &m.Partitions, &slabs.AcknowledgePartition, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
@@ -344,15 +334,15 @@ func (m *ShareAcknowledgeRequestAcknowledgeTopic) decode(d *codec.Decoder, b []b
 }
 
 func (m *ShareAcknowledgeRequestAcknowledgePartition) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.PartitionIndex))
+	b = codec.AppendInt32(b, m.PartitionIndex)
 
 	b = codec.AppendCompactLen(b, len(m.AcknowledgementBatches))
 	for j, list := 0, m.AcknowledgementBatches; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 16)
-		p := b[len(b)-16:]
-		binary.BigEndian.PutUint64(p, uint64(elem.FirstOffset))
-		binary.BigEndian.PutUint64(p[8:], uint64(elem.LastOffset))
+		p := codec.LastRun(b, 16)
+		p.PutInt64(0, elem.FirstOffset)
+		p.PutInt64(8, elem.LastOffset)
 
 		b = codec.AppendInts(b, codec.Compact, elem.AcknowledgeTypes)
 		if elem.UnknownTags.IsEmpty() {
@@ -369,29 +359,23 @@ func (m *ShareAcknowledgeRequestAcknowledgePartition) decode(d *codec.Decoder, b
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "PartitionIndex:4")
 	}
-	m.PartitionIndex = int32(binary.BigEndian.Uint32(b[i:]))
+	m.PartitionIndex = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AcknowledgementBatches") // checks that the input has 18+ bytes per element
-	if n > cap(m.AcknowledgementBatches) || m.AcknowledgementBatches == nil {
-		m.AcknowledgementBatches = slabs.shareAcknowledgeRequestAcknowledgementBatchList.Make(n, remaining, (len(b)-i)/18)
-	} else if n > len(m.AcknowledgementBatches) {
-		clear(m.AcknowledgementBatches[len(m.AcknowledgementBatches):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.AcknowledgementBatches = m.AcknowledgementBatches[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 18, &m.AcknowledgementBatches, &slabs.AcknowledgementBatch, remaining, "AcknowledgementBatches")
 	acknowledgementBatchesLeft := codec.Groups(remaining, len(m.AcknowledgementBatches))
 	for j, list := 0, m.AcknowledgementBatches; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
 			return d.InElement(d.ShortRun(b, i, "FirstOffset:8 LastOffset:8"), "AcknowledgementBatches", j)
 		}
-		p := b[i : i+16]
-		elem.FirstOffset = int64(binary.BigEndian.Uint64(p))
-		elem.LastOffset = int64(binary.BigEndian.Uint64(p[8:]))
+		p := codec.RunAt(b, i, 16)
+		elem.FirstOffset = p.Int64(0)
+		elem.LastOffset = p.Int64(8)
 		i += 16
 
 		i = codec.Ints(d, b, i, codec.Compact, &elem.AcknowledgeTypes, &slabs.int8s, acknowledgementBatchesLeft-j, "AcknowledgeTypes")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "AcknowledgementBatches", j)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -215,18 +213,24 @@ func (m *ShareAcknowledgeResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ShareAcknowledgeResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareAcknowledgeResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ShareAcknowledgeResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&shareAcknowledgeResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs shareAcknowledgeResponseSlabs
+	*m = ShareAcknowledgeResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &shareAcknowledgeResponseInfo, version)
 }
@@ -279,19 +283,19 @@ func (m *ShareAcknowledgeResponseNodeEndpoint) SetDefaults() {
 // shareAcknowledgeResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type shareAcknowledgeResponseSlabs struct {
-	shareAcknowledgeResponsePartitionDataList codec.Slab[ShareAcknowledgeResponsePartitionData]
+	PartitionData codec.Slab[ShareAcknowledgeResponsePartitionData]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *ShareAcknowledgeResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	if version >= 2 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.AcquisitionLockTimeoutMs))
+		b = codec.AppendInt32(b, m.AcquisitionLockTimeoutMs)
 	}
 
 	b = codec.AppendCompactLen(b, len(m.Responses))
@@ -307,9 +311,9 @@ func (m *ShareAcknowledgeResponse) encode(e *codec.Encoder, b []byte, version in
 	b = codec.AppendCompactLen(b, len(m.NodeEndpoints))
 	for j, list := 0, m.NodeEndpoints; j < len(list); j++ {
 		elem := &list[j]
-		b = binary.BigEndian.AppendUint32(b, uint32(elem.NodeId))
+		b = codec.AppendInt32(b, elem.NodeId)
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
-		b = binary.BigEndian.AppendUint32(b, uint32(elem.Port))
+		b = codec.AppendInt32(b, elem.Port)
 		b = e.CompactNullString(b, elem.Rack, "Rack")
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -320,7 +324,7 @@ func (m *ShareAcknowledgeResponse) encode(e *codec.Encoder, b []byte, version in
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ShareAcknowledgeResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareAcknowledgeResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
@@ -328,34 +332,22 @@ func (m *ShareAcknowledgeResponse) decode(d *codec.Decoder, b []byte, i int, ver
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 	if version >= 2 {
 		m.AcquisitionLockTimeoutMs, i = d.Int32(b, i, "AcquisitionLockTimeoutMs")
-	} else {
-		m.AcquisitionLockTimeoutMs = 0
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Responses") // checks that the input has 18+ bytes per element
-	if n > cap(m.Responses) || m.Responses == nil {
-		m.Responses = codec.MakeOuter[ShareAcknowledgeResponseTopicResponse](n, &slabs.shareAcknowledgeResponsePartitionDataList)
-	} else if n > len(m.Responses) {
-		clear(m.Responses[len(m.Responses):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Responses = m.Responses[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 18, &m.Responses, &slabs.PartitionData, "Responses")
 	for j := range m.Responses {
 		if i = m.Responses[j].decode(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
 			return d.InElement(i, "Responses", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 11, "NodeEndpoints") // checks that the input has 11+ bytes per element
-	if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
-		m.NodeEndpoints = make([]ShareAcknowledgeResponseNodeEndpoint, n)
-	}
-	m.NodeEndpoints = m.NodeEndpoints[:n]
+	i = codec.Array(d, b, i, codec.Compact, 11, &m.NodeEndpoints, "NodeEndpoints")
 	for j, list := 0, m.NodeEndpoints; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "NodeId:4"), "NodeEndpoints", j)
 		}
-		elem.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
+		elem.NodeId = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 
 		i = d.CompactString(b, i, &elem.Host, "Host")
@@ -363,11 +355,11 @@ func (m *ShareAcknowledgeResponse) decode(d *codec.Decoder, b []byte, i int, ver
 		if i < 0 || len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "Port:4"), "NodeEndpoints", j)
 		}
-		elem.Port = int32(binary.BigEndian.Uint32(b[i:]))
+		elem.Port = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 
 		i = d.CompactNullString(b, i, &elem.Rack, "Rack")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "NodeEndpoints", j)
@@ -378,7 +370,7 @@ func (m *ShareAcknowledgeResponse) decode(d *codec.Decoder, b []byte, i int, ver
 }
 
 func (m *ShareAcknowledgeResponseTopicResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j := range m.Partitions {
@@ -394,14 +386,10 @@ func (m *ShareAcknowledgeResponseTopicResponse) decode(d *codec.Decoder, b []byt
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
-	m.TopicId = kwire.UUID(b[i:])
+	m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 17, "Partitions") // checks that the input has 17+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.shareAcknowledgeResponsePartitionDataList.Make(n, remaining, (len(b)-i)/17)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 17, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decode(d, b, i, version); i < 0 {
 			return d.InElement(i, "Partitions", j)
@@ -413,9 +401,9 @@ func (m *ShareAcknowledgeResponseTopicResponse) decode(d *codec.Decoder, b []byt
 
 func (m *ShareAcknowledgeResponsePartitionData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.PartitionIndex))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.PartitionIndex)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	if !e.Failed() {
@@ -428,9 +416,9 @@ func (m *ShareAcknowledgeResponsePartitionData) decode(d *codec.Decoder, b []byt
 	if len(b)-i < 6 {
 		return d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2")
 	}
-	p := b[i : i+6]
-	m.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+	p := codec.RunAt(b, i, 6)
+	m.PartitionIndex = p.Int32(0)
+	m.ErrorCode = p.ErrorCode(4)
 	i += 6
 
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
@@ -442,9 +430,9 @@ func (m *ShareAcknowledgeResponsePartitionData) decode(d *codec.Decoder, b []byt
 
 func (m *ShareAcknowledgeResponseLeaderIdAndEpoch) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 8)
-	p := b[len(b)-8:]
-	binary.BigEndian.PutUint32(p, uint32(m.LeaderId))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderEpoch))
+	p := codec.LastRun(b, 8)
+	p.PutInt32(0, m.LeaderId)
+	p.PutInt32(4, m.LeaderEpoch)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
@@ -453,9 +441,9 @@ func (m *ShareAcknowledgeResponseLeaderIdAndEpoch) decode(d *codec.Decoder, b []
 	if len(b)-i < 8 {
 		return d.ShortRun(b, i, "LeaderId:4 LeaderEpoch:4")
 	}
-	p := b[i : i+8]
-	m.LeaderId = int32(binary.BigEndian.Uint32(p))
-	m.LeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
+	p := codec.RunAt(b, i, 8)
+	m.LeaderId = p.Int32(0)
+	m.LeaderEpoch = p.Int32(4)
 	i += 8
 
 	return d.UnknownTags(b, i, &m.UnknownTags)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -251,18 +249,24 @@ func (m *ShareFetchRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ShareFetchRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareFetchRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ShareFetchRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&shareFetchRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs shareFetchRequestSlabs
+	*m = ShareFetchRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &shareFetchRequestInfo, version)
 }
@@ -319,10 +323,10 @@ func (m *ShareFetchRequestForgottenTopic) SetDefaults() { *m = ShareFetchRequest
 // shareFetchRequestSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type shareFetchRequestSlabs struct {
-	int32s                                    codec.Slab[int32]
-	int8s                                     codec.Slab[int8]
-	shareFetchRequestAcknowledgementBatchList codec.Slab[ShareFetchRequestAcknowledgementBatch]
-	shareFetchRequestFetchPartitionList       codec.Slab[ShareFetchRequestFetchPartition]
+	AcknowledgementBatch codec.Slab[ShareFetchRequestAcknowledgementBatch]
+	FetchPartition       codec.Slab[ShareFetchRequestFetchPartition]
+	int32s               codec.Slab[int32]
+	int8s                codec.Slab[int8]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -331,19 +335,19 @@ func (m *ShareFetchRequest) encode(e *codec.Encoder, b []byte, version int16) []
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.MemberId), "MemberId"), m.MemberId)
 
 	b = codec.Extend(b, 24)
-	p := b[len(b)-24:]
-	binary.BigEndian.PutUint32(p, uint32(m.ShareSessionEpoch))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.MaxWaitMs))
-	binary.BigEndian.PutUint32(p[8:], uint32(m.MinBytes))
-	binary.BigEndian.PutUint32(p[12:], uint32(m.MaxBytes))
-	binary.BigEndian.PutUint32(p[16:], uint32(m.MaxRecords))
-	binary.BigEndian.PutUint32(p[20:], uint32(m.BatchSize))
+	p := codec.LastRun(b, 24)
+	p.PutInt32(0, m.ShareSessionEpoch)
+	p.PutInt32(4, m.MaxWaitMs)
+	p.PutInt32(8, m.MinBytes)
+	p.PutInt32(12, m.MaxBytes)
+	p.PutInt32(16, m.MaxRecords)
+	p.PutInt32(20, m.BatchSize)
 
 	if version >= 2 {
 		b = codec.Extend(b, 2)
-		p = b[len(b)-2:]
-		p[0] = byte(m.ShareAcquireMode)
-		p[1] = codec.BoolByte(m.IsRenewAck)
+		p = codec.LastRun(b, 2)
+		p.PutInt8(0, m.ShareAcquireMode)
+		p.PutBool(1, m.IsRenewAck)
 	} else if m.IsRenewAck {
 		return e.NotInVersion("IsRenewAck")
 	}
@@ -361,7 +365,7 @@ func (m *ShareFetchRequest) encode(e *codec.Encoder, b []byte, version int16) []
 	b = codec.AppendCompactLen(b, len(m.ForgottenTopicsData))
 	for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
 		elem := &list[j]
-		b = append(b, elem.TopicId[:]...)
+		b = codec.AppendUUID(b, elem.TopicId)
 		b = codec.AppendCompactInt32s(b, elem.Partitions)
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -373,7 +377,7 @@ func (m *ShareFetchRequest) encode(e *codec.Encoder, b []byte, version int16) []
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ShareFetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareFetchRequestSlabs) int {
 	i = d.CompactNullString(b, i, &m.GroupId, "GroupId")
@@ -387,41 +391,26 @@ func (m *ShareFetchRequest) decode(d *codec.Decoder, b []byte, i int, version in
 	if version >= 2 {
 		m.ShareAcquireMode, i = d.Int8(b, i, "ShareAcquireMode")
 		m.IsRenewAck, i = d.Bool(b, i, "IsRenewAck")
-	} else {
-		m.ShareAcquireMode = 0
-		m.IsRenewAck = false
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[ShareFetchRequestFetchTopic](n, &slabs.shareFetchRequestFetchPartitionList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 18, &m.Topics, &slabs.FetchPartition, "Topics")
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 18, "ForgottenTopicsData") // checks that the input has 18+ bytes per element
-	if n > cap(m.ForgottenTopicsData) || m.ForgottenTopicsData == nil {
-		m.ForgottenTopicsData = make([]ShareFetchRequestForgottenTopic, n)
-	} else if n > len(m.ForgottenTopicsData) {
-		clear(m.ForgottenTopicsData[len(m.ForgottenTopicsData):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.ForgottenTopicsData = m.ForgottenTopicsData[:n]
+	i = codec.Array(d, b, i, codec.Compact, 18, &m.ForgottenTopicsData, "ForgottenTopicsData")
 	for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
 			return d.InElement(d.ShortRun(b, i, "TopicId:16"), "ForgottenTopicsData", j)
 		}
-		elem.TopicId = kwire.UUID(b[i:])
+		elem.TopicId = codec.RunAt(b, i, 16).UUID(0)
 		i += 16
 
 		i = d.CompactInt32s(b, i, &elem.Partitions, &slabs.int32s, len(m.ForgottenTopicsData)-j, "Partitions")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "ForgottenTopicsData", j)
@@ -432,7 +421,7 @@ func (m *ShareFetchRequest) decode(d *codec.Decoder, b []byte, i int, version in
 }
 
 func (m *ShareFetchRequestFetchTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j := range m.Partitions {
@@ -448,16 +437,10 @@ func (m *ShareFetchRequestFetchTopic) decode(d *codec.Decoder, b []byte, i int, 
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
-	m.TopicId = kwire.UUID(b[i:])
+	m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 6, "Partitions") // checks that the input has 6+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.shareFetchRequestFetchPartitionList.Make(n, remaining, (len(b)-i)/6)
-	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 6, &m.Partitions, &slabs.FetchPartition, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
@@ -469,15 +452,15 @@ func (m *ShareFetchRequestFetchTopic) decode(d *codec.Decoder, b []byte, i int, 
 }
 
 func (m *ShareFetchRequestFetchPartition) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.PartitionIndex))
+	b = codec.AppendInt32(b, m.PartitionIndex)
 
 	b = codec.AppendCompactLen(b, len(m.AcknowledgementBatches))
 	for j, list := 0, m.AcknowledgementBatches; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 16)
-		p := b[len(b)-16:]
-		binary.BigEndian.PutUint64(p, uint64(elem.FirstOffset))
-		binary.BigEndian.PutUint64(p[8:], uint64(elem.LastOffset))
+		p := codec.LastRun(b, 16)
+		p.PutInt64(0, elem.FirstOffset)
+		p.PutInt64(8, elem.LastOffset)
 
 		b = codec.AppendInts(b, codec.Compact, elem.AcknowledgeTypes)
 		if elem.UnknownTags.IsEmpty() {
@@ -494,29 +477,23 @@ func (m *ShareFetchRequestFetchPartition) decode(d *codec.Decoder, b []byte, i i
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "PartitionIndex:4")
 	}
-	m.PartitionIndex = int32(binary.BigEndian.Uint32(b[i:]))
+	m.PartitionIndex = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "AcknowledgementBatches") // checks that the input has 18+ bytes per element
-	if n > cap(m.AcknowledgementBatches) || m.AcknowledgementBatches == nil {
-		m.AcknowledgementBatches = slabs.shareFetchRequestAcknowledgementBatchList.Make(n, remaining, (len(b)-i)/18)
-	} else if n > len(m.AcknowledgementBatches) {
-		clear(m.AcknowledgementBatches[len(m.AcknowledgementBatches):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.AcknowledgementBatches = m.AcknowledgementBatches[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 18, &m.AcknowledgementBatches, &slabs.AcknowledgementBatch, remaining, "AcknowledgementBatches")
 	acknowledgementBatchesLeft := codec.Groups(remaining, len(m.AcknowledgementBatches))
 	for j, list := 0, m.AcknowledgementBatches; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
 			return d.InElement(d.ShortRun(b, i, "FirstOffset:8 LastOffset:8"), "AcknowledgementBatches", j)
 		}
-		p := b[i : i+16]
-		elem.FirstOffset = int64(binary.BigEndian.Uint64(p))
-		elem.LastOffset = int64(binary.BigEndian.Uint64(p[8:]))
+		p := codec.RunAt(b, i, 16)
+		elem.FirstOffset = p.Int64(0)
+		elem.LastOffset = p.Int64(8)
 		i += 16
 
 		i = codec.Ints(d, b, i, codec.Compact, &elem.AcknowledgeTypes, &slabs.int8s, acknowledgementBatchesLeft-j, "AcknowledgeTypes")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "AcknowledgementBatches", j)

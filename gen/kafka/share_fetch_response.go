@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -268,20 +266,23 @@ func (m *ShareFetchResponse) EncodeBuffers(v *kwire.Vector, version int16) ([][]
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ShareFetchResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareFetchResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ShareFetchResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&shareFetchResponseInfo, version, m == nil)
 	}
-	if len(m.Responses) > 0 {
-		m.dropInput()
-	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	var slabs shareFetchResponseSlabs
+	*m = ShareFetchResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &shareFetchResponseInfo, version)
 }
@@ -337,19 +338,19 @@ func (m *ShareFetchResponseNodeEndpoint) SetDefaults() { *m = ShareFetchResponse
 // shareFetchResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type shareFetchResponseSlabs struct {
-	shareFetchResponseAcquiredRecordsList codec.Slab[ShareFetchResponseAcquiredRecords]
-	shareFetchResponsePartitionDataList   codec.Slab[ShareFetchResponsePartitionData]
+	AcquiredRecords codec.Slab[ShareFetchResponseAcquiredRecords]
+	PartitionData   codec.Slab[ShareFetchResponsePartitionData]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *ShareFetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
-	b = binary.BigEndian.AppendUint32(b, uint32(m.AcquisitionLockTimeoutMs))
+	b = codec.AppendInt32(b, m.AcquisitionLockTimeoutMs)
 
 	b = codec.AppendCompactLen(b, len(m.Responses))
 	if e.Failed() {
@@ -364,9 +365,9 @@ func (m *ShareFetchResponse) encode(e *codec.Encoder, b []byte, version int16) [
 	b = codec.AppendCompactLen(b, len(m.NodeEndpoints))
 	for j, list := 0, m.NodeEndpoints; j < len(list); j++ {
 		elem := &list[j]
-		b = binary.BigEndian.AppendUint32(b, uint32(elem.NodeId))
+		b = codec.AppendInt32(b, elem.NodeId)
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
-		b = binary.BigEndian.AppendUint32(b, uint32(elem.Port))
+		b = codec.AppendInt32(b, elem.Port)
 		b = e.CompactNullString(b, elem.Rack, "Rack")
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -377,7 +378,7 @@ func (m *ShareFetchResponse) encode(e *codec.Encoder, b []byte, version int16) [
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ShareFetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareFetchResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
@@ -385,30 +386,20 @@ func (m *ShareFetchResponse) decode(d *codec.Decoder, b []byte, i int, version i
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 	m.AcquisitionLockTimeoutMs, i = d.Int32(b, i, "AcquisitionLockTimeoutMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Responses") // checks that the input has 18+ bytes per element
-	if n > cap(m.Responses) || m.Responses == nil {
-		m.Responses = codec.MakeOuter[ShareFetchResponseShareFetchableTopicResponse](n, &slabs.shareFetchResponsePartitionDataList)
-	} else if n > len(m.Responses) {
-		clear(m.Responses[len(m.Responses):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Responses = m.Responses[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 18, &m.Responses, &slabs.PartitionData, "Responses")
 	for j := range m.Responses {
 		if i = m.Responses[j].decode(d, b, i, version, slabs, len(m.Responses)-j); i < 0 {
 			return d.InElement(i, "Responses", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 11, "NodeEndpoints") // checks that the input has 11+ bytes per element
-	if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
-		m.NodeEndpoints = make([]ShareFetchResponseNodeEndpoint, n)
-	}
-	m.NodeEndpoints = m.NodeEndpoints[:n]
+	i = codec.Array(d, b, i, codec.Compact, 11, &m.NodeEndpoints, "NodeEndpoints")
 	for j, list := 0, m.NodeEndpoints; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "NodeId:4"), "NodeEndpoints", j)
 		}
-		elem.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
+		elem.NodeId = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 
 		i = d.CompactString(b, i, &elem.Host, "Host")
@@ -416,11 +407,11 @@ func (m *ShareFetchResponse) decode(d *codec.Decoder, b []byte, i int, version i
 		if i < 0 || len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "Port:4"), "NodeEndpoints", j)
 		}
-		elem.Port = int32(binary.BigEndian.Uint32(b[i:]))
+		elem.Port = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 
 		i = d.CompactNullString(b, i, &elem.Rack, "Rack")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "NodeEndpoints", j)
@@ -430,15 +421,8 @@ func (m *ShareFetchResponse) decode(d *codec.Decoder, b []byte, i int, version i
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *ShareFetchResponse) dropInput() {
-	for j, list := 0, m.Responses; j < len(list); j++ {
-		list[j].dropInput()
-	}
-}
-
 func (m *ShareFetchResponseShareFetchableTopicResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j := range m.Partitions {
@@ -454,16 +438,10 @@ func (m *ShareFetchResponseShareFetchableTopicResponse) decode(d *codec.Decoder,
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
-	m.TopicId = kwire.UUID(b[i:])
+	m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 22, "Partitions") // checks that the input has 22+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.shareFetchResponsePartitionDataList.Make(n, remaining, (len(b)-i)/22)
-	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 22, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
@@ -474,28 +452,19 @@ func (m *ShareFetchResponseShareFetchableTopicResponse) decode(d *codec.Decoder,
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *ShareFetchResponseShareFetchableTopicResponse) dropInput() {
-	for j, list := 0, m.Partitions; j < len(list); j++ {
-		list[j].dropInput()
-	}
-	codec.DropTags(&m.UnknownTags)
-}
-
 func (m *ShareFetchResponsePartitionData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.PartitionIndex))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.PartitionIndex)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
-	b = binary.BigEndian.AppendUint16(b, uint16(m.AcknowledgeErrorCode))
+	b = codec.AppendErrorCode(b, m.AcknowledgeErrorCode)
 	b = e.CompactNullString(b, m.AcknowledgeErrorMessage, "AcknowledgeErrorMessage")
 	if !e.Failed() {
 		b = e.InField(m.CurrentLeader.encode(e, b, version), "CurrentLeader")
 	}
-	b = codec.AppendCompactLen(b, len(m.Records))
-	b = e.Content(b, m.Records)
+	b = e.CompactBytes(b, codec.Compact, m.Records)
 
 	b = codec.AppendCompactLen(b, len(m.AcquiredRecords))
 	if e.Failed() {
@@ -504,10 +473,10 @@ func (m *ShareFetchResponsePartitionData) encode(e *codec.Encoder, b []byte, ver
 	for j, list := 0, m.AcquiredRecords; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 18)
-		p := b[len(b)-18:]
-		binary.BigEndian.PutUint64(p, uint64(elem.FirstOffset))
-		binary.BigEndian.PutUint64(p[8:], uint64(elem.LastOffset))
-		binary.BigEndian.PutUint16(p[16:], uint16(elem.DeliveryCount))
+		p := codec.LastRun(b, 18)
+		p.PutInt64(0, elem.FirstOffset)
+		p.PutInt64(8, elem.LastOffset)
+		p.PutInt16(16, elem.DeliveryCount)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -523,9 +492,9 @@ func (m *ShareFetchResponsePartitionData) decode(d *codec.Decoder, b []byte, i i
 	if len(b)-i < 6 {
 		return d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2")
 	}
-	p := b[i : i+6]
-	m.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+	p := codec.RunAt(b, i, 6)
+	m.PartitionIndex = p.Int32(0)
+	m.ErrorCode = p.ErrorCode(4)
 	i += 6
 
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
@@ -533,7 +502,7 @@ func (m *ShareFetchResponsePartitionData) decode(d *codec.Decoder, b []byte, i i
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "AcknowledgeErrorCode:2")
 	}
-	m.AcknowledgeErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.AcknowledgeErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
 	i = d.CompactNullString(b, i, &m.AcknowledgeErrorMessage, "AcknowledgeErrorMessage")
@@ -542,23 +511,19 @@ func (m *ShareFetchResponsePartitionData) decode(d *codec.Decoder, b []byte, i i
 	}
 	i = d.CompactBytes(b, i, codec.Compact, &m.Records, "Records")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 19, "AcquiredRecords") // checks that the input has 19+ bytes per element
-	if n > cap(m.AcquiredRecords) || m.AcquiredRecords == nil {
-		m.AcquiredRecords = slabs.shareFetchResponseAcquiredRecordsList.Make(n, remaining, (len(b)-i)/19)
-	}
-	m.AcquiredRecords = m.AcquiredRecords[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 19, &m.AcquiredRecords, &slabs.AcquiredRecords, remaining, "AcquiredRecords")
 	for j, list := 0, m.AcquiredRecords; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 18 {
 			return d.InElement(d.ShortRun(b, i, "FirstOffset:8 LastOffset:8 DeliveryCount:2"), "AcquiredRecords", j)
 		}
-		p := b[i : i+18]
-		elem.FirstOffset = int64(binary.BigEndian.Uint64(p))
-		elem.LastOffset = int64(binary.BigEndian.Uint64(p[8:]))
-		elem.DeliveryCount = int16(binary.BigEndian.Uint16(p[16:]))
+		p := codec.RunAt(b, i, 18)
+		elem.FirstOffset = p.Int64(0)
+		elem.LastOffset = p.Int64(8)
+		elem.DeliveryCount = p.Int16(16)
 		i += 18
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "AcquiredRecords", j)
@@ -568,17 +533,11 @@ func (m *ShareFetchResponsePartitionData) decode(d *codec.Decoder, b []byte, i i
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *ShareFetchResponsePartitionData) dropInput() {
-	m.Records = nil
-	codec.DropTags(&m.UnknownTags)
-}
-
 func (m *ShareFetchResponseLeaderIdAndEpoch) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 8)
-	p := b[len(b)-8:]
-	binary.BigEndian.PutUint32(p, uint32(m.LeaderId))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderEpoch))
+	p := codec.LastRun(b, 8)
+	p.PutInt32(0, m.LeaderId)
+	p.PutInt32(4, m.LeaderEpoch)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
@@ -587,9 +546,9 @@ func (m *ShareFetchResponseLeaderIdAndEpoch) decode(d *codec.Decoder, b []byte, 
 	if len(b)-i < 8 {
 		return d.ShortRun(b, i, "LeaderId:4 LeaderEpoch:4")
 	}
-	p := b[i : i+8]
-	m.LeaderId = int32(binary.BigEndian.Uint32(p))
-	m.LeaderEpoch = int32(binary.BigEndian.Uint32(p[4:]))
+	p := codec.RunAt(b, i, 8)
+	m.LeaderId = p.Int32(0)
+	m.LeaderEpoch = p.Int32(4)
 	i += 8
 
 	return d.UnknownTags(b, i, &m.UnknownTags)

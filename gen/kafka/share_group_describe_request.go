@@ -75,17 +75,23 @@ func (m *ShareGroupDescribeRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ShareGroupDescribeRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareGroupDescribeRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ShareGroupDescribeRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 1 {
 		return codec.Unsupported(&shareGroupDescribeRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = ShareGroupDescribeRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &shareGroupDescribeRequestInfo, version)
 }
@@ -93,11 +99,11 @@ func (m *ShareGroupDescribeRequest) DecodeWith(src []byte, version int16, flags 
 // encode appends m to b, and records the first error in e.
 func (m *ShareGroupDescribeRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.Strings(b, codec.Compact, m.GroupIds, "GroupIds")
-	b = append(b, codec.BoolByte(m.IncludeAuthorizedOperations))
+	b = codec.AppendBool(b, m.IncludeAuthorizedOperations)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ShareGroupDescribeRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.Strings(b, i, codec.Compact, &m.GroupIds, nil, 1, "GroupIds")

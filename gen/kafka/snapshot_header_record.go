@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -63,16 +61,22 @@ func (m *SnapshotHeaderRecord) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *SnapshotHeaderRecord) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *SnapshotHeaderRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *SnapshotHeaderRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&snapshotHeaderRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = SnapshotHeaderRecord{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &snapshotHeaderRecordInfo, version)
 }
@@ -80,14 +84,14 @@ func (m *SnapshotHeaderRecord) DecodeWith(src []byte, version int16, flags kwire
 // encode appends m to b, and records the first error in e.
 func (m *SnapshotHeaderRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 10)
-	p := b[len(b)-10:]
-	binary.BigEndian.PutUint16(p, uint16(m.Version))
-	binary.BigEndian.PutUint64(p[2:], uint64(m.LastContainedLogTimestamp))
+	p := codec.LastRun(b, 10)
+	p.PutInt16(0, m.Version)
+	p.PutInt64(2, m.LastContainedLogTimestamp)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *SnapshotHeaderRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Version, i = d.Int16(b, i, "Version")

@@ -83,17 +83,23 @@ func (m *StreamsGroupDescribeRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *StreamsGroupDescribeRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupDescribeRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *StreamsGroupDescribeRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&streamsGroupDescribeRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = StreamsGroupDescribeRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &streamsGroupDescribeRequestInfo, version)
 }
@@ -101,24 +107,22 @@ func (m *StreamsGroupDescribeRequest) DecodeWith(src []byte, version int16, flag
 // encode appends m to b, and records the first error in e.
 func (m *StreamsGroupDescribeRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.Strings(b, codec.Compact, m.GroupIds, "GroupIds")
-	b = append(b, codec.BoolByte(m.IncludeAuthorizedOperations))
+	b = codec.AppendBool(b, m.IncludeAuthorizedOperations)
 	if version >= 1 {
-		b = append(b, codec.BoolByte(m.IncludeTopologyDescription))
+		b = codec.AppendBool(b, m.IncludeTopologyDescription)
 	} else if m.IncludeTopologyDescription {
 		return e.NotInVersion("IncludeTopologyDescription")
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupDescribeRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.Strings(b, i, codec.Compact, &m.GroupIds, nil, 1, "GroupIds")
 	m.IncludeAuthorizedOperations, i = d.Bool(b, i, "IncludeAuthorizedOperations")
 	if version >= 1 {
 		m.IncludeTopologyDescription, i = d.Bool(b, i, "IncludeTopologyDescription")
-	} else {
-		m.IncludeTopologyDescription = false
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -528,18 +526,24 @@ func (m *StreamsGroupDescribeResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *StreamsGroupDescribeResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupDescribeResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *StreamsGroupDescribeResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&streamsGroupDescribeResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs streamsGroupDescribeResponseSlabs
+	*m = StreamsGroupDescribeResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &streamsGroupDescribeResponseInfo, version)
 }
@@ -739,25 +743,25 @@ func (m *StreamsGroupDescribeResponseTopologyDescriptionGlobalStore) SetDefaults
 // streamsGroupDescribeResponseSlabs batches the allocations of nested slices.
 // See [codec.Slab].
 type streamsGroupDescribeResponseSlabs struct {
-	int32s                                                         codec.Slab[int32]
-	streamsGroupDescribeResponseEndpointList                       codec.Slab[StreamsGroupDescribeResponseEndpoint]
-	streamsGroupDescribeResponseKeyValueList                       codec.Slab[StreamsGroupDescribeResponseKeyValue]
-	streamsGroupDescribeResponseMemberList                         codec.Slab[StreamsGroupDescribeResponseMember]
-	streamsGroupDescribeResponseSubtopologyList                    codec.Slab[StreamsGroupDescribeResponseSubtopology]
-	streamsGroupDescribeResponseTaskIdsList                        codec.Slab[StreamsGroupDescribeResponseTaskIds]
-	streamsGroupDescribeResponseTaskOffsetList                     codec.Slab[StreamsGroupDescribeResponseTaskOffset]
-	streamsGroupDescribeResponseTopicInfoList                      codec.Slab[StreamsGroupDescribeResponseTopicInfo]
-	streamsGroupDescribeResponseTopologyDescriptionGlobalStoreList codec.Slab[StreamsGroupDescribeResponseTopologyDescriptionGlobalStore]
-	streamsGroupDescribeResponseTopologyDescriptionList            codec.Slab[StreamsGroupDescribeResponseTopologyDescription]
-	streamsGroupDescribeResponseTopologyDescriptionNodeList        codec.Slab[StreamsGroupDescribeResponseTopologyDescriptionNode]
-	streamsGroupDescribeResponseTopologyDescriptionSubtopologyList codec.Slab[StreamsGroupDescribeResponseTopologyDescriptionSubtopology]
-	streamsGroupDescribeResponseTopologyList                       codec.Slab[StreamsGroupDescribeResponseTopology]
-	strings                                                        codec.Slab[string]
+	Endpoint                       codec.Slab[StreamsGroupDescribeResponseEndpoint]
+	KeyValue                       codec.Slab[StreamsGroupDescribeResponseKeyValue]
+	Member                         codec.Slab[StreamsGroupDescribeResponseMember]
+	Subtopology                    codec.Slab[StreamsGroupDescribeResponseSubtopology]
+	TaskIds                        codec.Slab[StreamsGroupDescribeResponseTaskIds]
+	TaskOffset                     codec.Slab[StreamsGroupDescribeResponseTaskOffset]
+	TopicInfo                      codec.Slab[StreamsGroupDescribeResponseTopicInfo]
+	Topology                       codec.Slab[StreamsGroupDescribeResponseTopology]
+	TopologyDescription            codec.Slab[StreamsGroupDescribeResponseTopologyDescription]
+	TopologyDescriptionGlobalStore codec.Slab[StreamsGroupDescribeResponseTopologyDescriptionGlobalStore]
+	TopologyDescriptionNode        codec.Slab[StreamsGroupDescribeResponseTopologyDescriptionNode]
+	TopologyDescriptionSubtopology codec.Slab[StreamsGroupDescribeResponseTopologyDescriptionSubtopology]
+	int32s                         codec.Slab[int32]
+	strings                        codec.Slab[string]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *StreamsGroupDescribeResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	b = codec.AppendCompactLen(b, len(m.Groups))
 	for j := range m.Groups {
@@ -769,18 +773,12 @@ func (m *StreamsGroupDescribeResponse) encode(e *codec.Encoder, b []byte, versio
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups") // checks that the input has 20+ bytes per element
-	if n > cap(m.Groups) || m.Groups == nil {
-		m.Groups = codec.MakeOuter[StreamsGroupDescribeResponseDescribedGroup](n, &slabs.streamsGroupDescribeResponseMemberList)
-	} else if n > len(m.Groups) {
-		clear(m.Groups[len(m.Groups):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Groups = m.Groups[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 20, &m.Groups, &slabs.Member, "Groups")
 	for j := range m.Groups {
 		if i = m.Groups[j].decode(d, b, i, version, slabs, len(m.Groups)-j); i < 0 {
 			return d.InElement(i, "Groups", j)
@@ -791,15 +789,15 @@ func (m *StreamsGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int,
 }
 
 func (m *StreamsGroupDescribeResponseDescribedGroup) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = append(e.CompactStringLen(b, len(m.GroupState), "GroupState"), m.GroupState...)
 
 	b = codec.Extend(b, 8)
-	p := b[len(b)-8:]
-	binary.BigEndian.PutUint32(p, uint32(m.GroupEpoch))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.AssignmentEpoch))
+	p := codec.LastRun(b, 8)
+	p.PutInt32(0, m.GroupEpoch)
+	p.PutInt32(4, m.AssignmentEpoch)
 
 	if m.Topology == nil {
 		b = append(b, 0xff) // null
@@ -817,14 +815,14 @@ func (m *StreamsGroupDescribeResponseDescribedGroup) encode(e *codec.Encoder, b 
 		}
 	}
 
-	b = binary.BigEndian.AppendUint32(b, uint32(m.AuthorizedOperations))
+	b = codec.AppendInt32(b, m.AuthorizedOperations)
 	if version >= 1 {
 		if m.TopologyDescription == nil {
 			b = append(b, 0xff) // null
 		} else if b = append(b, 1); !e.Failed() { // 1 means not null
 			b = e.InField(m.TopologyDescription.encode(e, b, version), "TopologyDescription")
 		}
-		b = append(b, byte(m.TopologyDescriptionStatus))
+		b = codec.AppendInt8(b, m.TopologyDescriptionStatus)
 		b = e.CompactNullString(b, m.AssignorName, "AssignorName")
 	} else {
 		if m.TopologyDescription != nil {
@@ -842,7 +840,7 @@ func (m *StreamsGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b 
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
@@ -852,27 +850,17 @@ func (m *StreamsGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b 
 	if i < 0 || len(b)-i < 8 {
 		return d.ShortRun(b, i, "GroupEpoch:4 AssignmentEpoch:4")
 	}
-	p := b[i : i+8]
-	m.GroupEpoch = int32(binary.BigEndian.Uint32(p))
-	m.AssignmentEpoch = int32(binary.BigEndian.Uint32(p[4:]))
+	p := codec.RunAt(b, i, 8)
+	m.GroupEpoch = p.Int32(0)
+	m.AssignmentEpoch = p.Int32(4)
 	i += 8
 
-	if present, i = d.Present(b, i, "Topology"); !present {
-		m.Topology = nil
-	} else {
-		if m.Topology == nil {
-			m.Topology = codec.New(&slabs.streamsGroupDescribeResponseTopologyList, remaining, (len(b)-i)/6)
-		}
+	if present, i = d.Present(b, i, "Topology"); present {
+		m.Topology = codec.New(d, &slabs.Topology, remaining, len(b)-i, 6)
 		i = d.InField(m.Topology.decode(d, b, i, version, slabs, remaining), "Topology")
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 28, "Members") // checks that the input has 28+ bytes per element
-	if n > cap(m.Members) || m.Members == nil {
-		m.Members = slabs.streamsGroupDescribeResponseMemberList.Make(n, remaining, (len(b)-i)/28)
-	} else if n > len(m.Members) {
-		clear(m.Members[len(m.Members):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Members = m.Members[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 28, &m.Members, &slabs.Member, remaining, "Members")
 	membersLeft := codec.Groups(remaining, len(m.Members))
 	for j := range m.Members {
 		if i = m.Members[j].decode(d, b, i, version, slabs, membersLeft-j); i < 0 {
@@ -883,37 +871,29 @@ func (m *StreamsGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b 
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "AuthorizedOperations:4")
 	}
-	m.AuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
+	m.AuthorizedOperations = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	if version >= 1 {
-		if present, i = d.Present(b, i, "TopologyDescription"); !present {
-			m.TopologyDescription = nil
-		} else {
-			if m.TopologyDescription == nil {
-				m.TopologyDescription = codec.New(&slabs.streamsGroupDescribeResponseTopologyDescriptionList, remaining, (len(b)-i)/3)
-			}
+		if present, i = d.Present(b, i, "TopologyDescription"); present {
+			m.TopologyDescription = codec.New(d, &slabs.TopologyDescription, remaining, len(b)-i, 3)
 			i = d.InField(m.TopologyDescription.decode(d, b, i, version, slabs, remaining), "TopologyDescription")
 		}
 
 		if i < 0 || len(b)-i < 1 {
 			return d.ShortRun(b, i, "TopologyDescriptionStatus:1")
 		}
-		m.TopologyDescriptionStatus = int8(b[i])
+		m.TopologyDescriptionStatus = codec.RunAt(b, i, 1).Int8(0)
 		i++
 
 		i = d.CompactNullString(b, i, &m.AssignorName, "AssignorName")
-	} else {
-		m.TopologyDescription = nil
-		m.TopologyDescriptionStatus = 0
-		m.AssignorName = kwire.NullString{}
 	}
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *StreamsGroupDescribeResponseTopology) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.Epoch))
+	b = codec.AppendInt32(b, m.Epoch)
 
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.Subtopologies))
 	for j := range m.Subtopologies {
@@ -929,20 +909,10 @@ func (m *StreamsGroupDescribeResponseTopology) decode(d *codec.Decoder, b []byte
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "Epoch:4")
 	}
-	m.Epoch = int32(binary.BigEndian.Uint32(b[i:]))
+	m.Epoch = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 6, "Subtopologies") // checks that the input has 6+ bytes per element
-	if n < 0 {
-		m.Subtopologies = nil
-	} else {
-		if n > cap(m.Subtopologies) || m.Subtopologies == nil {
-			m.Subtopologies = slabs.streamsGroupDescribeResponseSubtopologyList.Make(n, remaining, (len(b)-i)/6)
-		} else if n > len(m.Subtopologies) {
-			clear(m.Subtopologies[len(m.Subtopologies):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.Subtopologies = m.Subtopologies[:n]
-	}
+	i = codec.InnerArray(d, b, i, codec.Compact|codec.Nullable, 6, &m.Subtopologies, &slabs.Subtopology, remaining, "Subtopologies")
 	subtopologiesLeft := codec.Groups(remaining, len(m.Subtopologies))
 	for j := range m.Subtopologies {
 		if i = m.Subtopologies[j].decode(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
@@ -983,13 +953,7 @@ func (m *StreamsGroupDescribeResponseSubtopology) decode(d *codec.Decoder, b []b
 	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 2*remaining, "SourceTopics")
 	i = d.Strings(b, i, codec.Compact, &m.RepartitionSinkTopics, &slabs.strings, 2*remaining, "RepartitionSinkTopics")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "StateChangelogTopics") // checks that the input has 9+ bytes per element
-	if n > cap(m.StateChangelogTopics) || m.StateChangelogTopics == nil {
-		m.StateChangelogTopics = slabs.streamsGroupDescribeResponseTopicInfoList.Make(n, 2*remaining, (len(b)-i)/9)
-	} else if n > len(m.StateChangelogTopics) {
-		clear(m.StateChangelogTopics[len(m.StateChangelogTopics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.StateChangelogTopics = m.StateChangelogTopics[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 9, &m.StateChangelogTopics, &slabs.TopicInfo, 2*remaining, "StateChangelogTopics")
 	stateChangelogTopicsLeft := codec.Groups(remaining, len(m.StateChangelogTopics))
 	for j := range m.StateChangelogTopics {
 		if i = m.StateChangelogTopics[j].decode(d, b, i, version, slabs, stateChangelogTopicsLeft-j); i < 0 {
@@ -997,13 +961,7 @@ func (m *StreamsGroupDescribeResponseSubtopology) decode(d *codec.Decoder, b []b
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "RepartitionSourceTopics") // checks that the input has 9+ bytes per element
-	if n > cap(m.RepartitionSourceTopics) || m.RepartitionSourceTopics == nil {
-		m.RepartitionSourceTopics = slabs.streamsGroupDescribeResponseTopicInfoList.Make(n, 2*remaining, (len(b)-i)/9)
-	} else if n > len(m.RepartitionSourceTopics) {
-		clear(m.RepartitionSourceTopics[len(m.RepartitionSourceTopics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.RepartitionSourceTopics = m.RepartitionSourceTopics[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 9, &m.RepartitionSourceTopics, &slabs.TopicInfo, 2*remaining, "RepartitionSourceTopics")
 	repartitionSourceTopicsLeft := codec.Groups(remaining, len(m.RepartitionSourceTopics))
 	for j := range m.RepartitionSourceTopics {
 		if i = m.RepartitionSourceTopics[j].decode(d, b, i, version, slabs, repartitionSourceTopicsLeft-j); i < 0 {
@@ -1016,12 +974,12 @@ func (m *StreamsGroupDescribeResponseSubtopology) decode(d *codec.Decoder, b []b
 
 func (m *StreamsGroupDescribeResponseMember) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.MemberEpoch))
+	b = codec.AppendInt32(b, m.MemberEpoch)
 	b = e.CompactNullString(b, m.InstanceId, "InstanceId")
 	b = e.CompactNullString(b, m.RackId, "RackId")
 	b = append(e.CompactStringLen(b, len(m.ClientId), "ClientId"), m.ClientId...)
 	b = append(e.CompactStringLen(b, len(m.ClientHost), "ClientHost"), m.ClientHost...)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.TopologyEpoch))
+	b = codec.AppendInt32(b, m.TopologyEpoch)
 	b = append(e.CompactStringLen(b, len(m.ProcessId), "ProcessId"), m.ProcessId...)
 	if m.UserEndpoint == nil {
 		b = append(b, 0xff) // null
@@ -1057,7 +1015,7 @@ func (m *StreamsGroupDescribeResponseMember) encode(e *codec.Encoder, b []byte, 
 	if !e.Failed() {
 		b = e.InField(m.TargetAssignment.encode(e, b, version), "TargetAssignment")
 	}
-	b = append(b, codec.BoolByte(m.IsClassic))
+	b = codec.AppendBool(b, m.IsClassic)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -1068,7 +1026,7 @@ func (m *StreamsGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte, 
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "MemberEpoch:4")
 	}
-	m.MemberEpoch = int32(binary.BigEndian.Uint32(b[i:]))
+	m.MemberEpoch = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	i = d.CompactNullString(b, i, &m.InstanceId, "InstanceId")
@@ -1079,46 +1037,30 @@ func (m *StreamsGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte, 
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "TopologyEpoch:4")
 	}
-	m.TopologyEpoch = int32(binary.BigEndian.Uint32(b[i:]))
+	m.TopologyEpoch = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	i = d.CompactString(b, i, &m.ProcessId, "ProcessId")
-	if present, i = d.Present(b, i, "UserEndpoint"); !present {
-		m.UserEndpoint = nil
-	} else {
-		if m.UserEndpoint == nil {
-			m.UserEndpoint = codec.New(&slabs.streamsGroupDescribeResponseEndpointList, remaining, (len(b)-i)/4)
-		}
+	if present, i = d.Present(b, i, "UserEndpoint"); present {
+		m.UserEndpoint = codec.New(d, &slabs.Endpoint, remaining, len(b)-i, 4)
 		i = d.InField(m.UserEndpoint.decode(d, b, i, version), "UserEndpoint")
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ClientTags") // checks that the input has 3+ bytes per element
-	if n > cap(m.ClientTags) || m.ClientTags == nil {
-		m.ClientTags = slabs.streamsGroupDescribeResponseKeyValueList.Make(n, remaining, (len(b)-i)/3)
-	}
-	m.ClientTags = m.ClientTags[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 3, &m.ClientTags, &slabs.KeyValue, remaining, "ClientTags")
 	for j := range m.ClientTags {
 		if i = m.ClientTags[j].decode(d, b, i, version); i < 0 {
 			return d.InElement(i, "ClientTags", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "TaskOffsets") // checks that the input has 14+ bytes per element
-	if n > cap(m.TaskOffsets) || m.TaskOffsets == nil {
-		m.TaskOffsets = slabs.streamsGroupDescribeResponseTaskOffsetList.Make(n, 2*remaining, (len(b)-i)/14)
-	}
-	m.TaskOffsets = m.TaskOffsets[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 14, &m.TaskOffsets, &slabs.TaskOffset, 2*remaining, "TaskOffsets")
 	for j := range m.TaskOffsets {
 		if i = m.TaskOffsets[j].decode(d, b, i, version); i < 0 {
 			return d.InElement(i, "TaskOffsets", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "TaskEndOffsets") // checks that the input has 14+ bytes per element
-	if n > cap(m.TaskEndOffsets) || m.TaskEndOffsets == nil {
-		m.TaskEndOffsets = slabs.streamsGroupDescribeResponseTaskOffsetList.Make(n, 2*remaining, (len(b)-i)/14)
-	}
-	m.TaskEndOffsets = m.TaskEndOffsets[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 14, &m.TaskEndOffsets, &slabs.TaskOffset, 2*remaining, "TaskEndOffsets")
 	for j := range m.TaskEndOffsets {
 		if i = m.TaskEndOffsets[j].decode(d, b, i, version); i < 0 {
 			return d.InElement(i, "TaskEndOffsets", j)
@@ -1135,7 +1077,7 @@ func (m *StreamsGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte, 
 	if i < 0 || len(b)-i < 1 {
 		return d.ShortRun(b, i, "IsClassic:1")
 	}
-	m.IsClassic = b[i] != 0
+	m.IsClassic = codec.RunAt(b, i, 1).Bool(0)
 	i++
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
@@ -1143,7 +1085,7 @@ func (m *StreamsGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte, 
 
 func (m *StreamsGroupDescribeResponseEndpoint) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Host), "Host"), m.Host...)
-	b = binary.BigEndian.AppendUint16(b, m.Port)
+	b = codec.AppendUint16(b, m.Port)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -1153,7 +1095,7 @@ func (m *StreamsGroupDescribeResponseEndpoint) decode(d *codec.Decoder, b []byte
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "Port:2")
 	}
-	m.Port = binary.BigEndian.Uint16(b[i:])
+	m.Port = codec.RunAt(b, i, 2).Uint16(0)
 	i += 2
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
@@ -1163,9 +1105,9 @@ func (m *StreamsGroupDescribeResponseTaskOffset) encode(e *codec.Encoder, b []by
 	b = append(e.CompactStringLen(b, len(m.SubtopologyId), "SubtopologyId"), m.SubtopologyId...)
 
 	b = codec.Extend(b, 12)
-	p := b[len(b)-12:]
-	binary.BigEndian.PutUint32(p, uint32(m.Partition))
-	binary.BigEndian.PutUint64(p[4:], uint64(m.Offset))
+	p := codec.LastRun(b, 12)
+	p.PutInt32(0, m.Partition)
+	p.PutInt64(4, m.Offset)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
@@ -1176,9 +1118,9 @@ func (m *StreamsGroupDescribeResponseTaskOffset) decode(d *codec.Decoder, b []by
 	if i < 0 || len(b)-i < 12 {
 		return d.ShortRun(b, i, "Partition:4 Offset:8")
 	}
-	p := b[i : i+12]
-	m.Partition = int32(binary.BigEndian.Uint32(p))
-	m.Offset = int64(binary.BigEndian.Uint64(p[4:]))
+	p := codec.RunAt(b, i, 12)
+	m.Partition = p.Int32(0)
+	m.Offset = p.Int64(4)
 	i += 12
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
@@ -1210,13 +1152,7 @@ func (m *StreamsGroupDescribeResponseAssignment) encode(e *codec.Encoder, b []by
 }
 
 func (m *StreamsGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasks") // checks that the input has 3+ bytes per element
-	if n > cap(m.ActiveTasks) || m.ActiveTasks == nil {
-		m.ActiveTasks = slabs.streamsGroupDescribeResponseTaskIdsList.Make(n, 3*remaining, (len(b)-i)/3)
-	} else if n > len(m.ActiveTasks) {
-		clear(m.ActiveTasks[len(m.ActiveTasks):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.ActiveTasks = m.ActiveTasks[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.ActiveTasks, &slabs.TaskIds, 3*remaining, "ActiveTasks")
 	activeTasksLeft := codec.Groups(remaining, len(m.ActiveTasks))
 	for j := range m.ActiveTasks {
 		if i = m.ActiveTasks[j].decode(d, b, i, version, slabs, activeTasksLeft-j); i < 0 {
@@ -1224,13 +1160,7 @@ func (m *StreamsGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []by
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasks") // checks that the input has 3+ bytes per element
-	if n > cap(m.StandbyTasks) || m.StandbyTasks == nil {
-		m.StandbyTasks = slabs.streamsGroupDescribeResponseTaskIdsList.Make(n, 3*remaining, (len(b)-i)/3)
-	} else if n > len(m.StandbyTasks) {
-		clear(m.StandbyTasks[len(m.StandbyTasks):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.StandbyTasks = m.StandbyTasks[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.StandbyTasks, &slabs.TaskIds, 3*remaining, "StandbyTasks")
 	standbyTasksLeft := codec.Groups(remaining, len(m.StandbyTasks))
 	for j := range m.StandbyTasks {
 		if i = m.StandbyTasks[j].decode(d, b, i, version, slabs, standbyTasksLeft-j); i < 0 {
@@ -1238,13 +1168,7 @@ func (m *StreamsGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []by
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasks") // checks that the input has 3+ bytes per element
-	if n > cap(m.WarmupTasks) || m.WarmupTasks == nil {
-		m.WarmupTasks = slabs.streamsGroupDescribeResponseTaskIdsList.Make(n, 3*remaining, (len(b)-i)/3)
-	} else if n > len(m.WarmupTasks) {
-		clear(m.WarmupTasks[len(m.WarmupTasks):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.WarmupTasks = m.WarmupTasks[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.WarmupTasks, &slabs.TaskIds, 3*remaining, "WarmupTasks")
 	warmupTasksLeft := codec.Groups(remaining, len(m.WarmupTasks))
 	for j := range m.WarmupTasks {
 		if i = m.WarmupTasks[j].decode(d, b, i, version, slabs, warmupTasksLeft-j); i < 0 {
@@ -1283,9 +1207,9 @@ func (m *StreamsGroupDescribeResponseTopicInfo) encode(e *codec.Encoder, b []byt
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.Partitions))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ReplicationFactor))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.Partitions)
+	p.PutInt16(4, m.ReplicationFactor)
 
 	b = codec.AppendCompactLen(b, len(m.TopicConfigs))
 	if e.Failed() {
@@ -1306,16 +1230,12 @@ func (m *StreamsGroupDescribeResponseTopicInfo) decode(d *codec.Decoder, b []byt
 	if i < 0 || len(b)-i < 6 {
 		return d.ShortRun(b, i, "Partitions:4 ReplicationFactor:2")
 	}
-	p := b[i : i+6]
-	m.Partitions = int32(binary.BigEndian.Uint32(p))
-	m.ReplicationFactor = int16(binary.BigEndian.Uint16(p[4:]))
+	p := codec.RunAt(b, i, 6)
+	m.Partitions = p.Int32(0)
+	m.ReplicationFactor = p.Int16(4)
 	i += 6
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "TopicConfigs") // checks that the input has 3+ bytes per element
-	if n > cap(m.TopicConfigs) || m.TopicConfigs == nil {
-		m.TopicConfigs = slabs.streamsGroupDescribeResponseKeyValueList.Make(n, remaining, (len(b)-i)/3)
-	}
-	m.TopicConfigs = m.TopicConfigs[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 3, &m.TopicConfigs, &slabs.KeyValue, remaining, "TopicConfigs")
 	for j := range m.TopicConfigs {
 		if i = m.TopicConfigs[j].decode(d, b, i, version); i < 0 {
 			return d.InElement(i, "TopicConfigs", j)
@@ -1344,13 +1264,7 @@ func (m *StreamsGroupDescribeResponseTopologyDescription) encode(e *codec.Encode
 }
 
 func (m *StreamsGroupDescribeResponseTopologyDescription) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Subtopologies") // checks that the input has 3+ bytes per element
-	if n > cap(m.Subtopologies) || m.Subtopologies == nil {
-		m.Subtopologies = slabs.streamsGroupDescribeResponseTopologyDescriptionSubtopologyList.Make(n, remaining, (len(b)-i)/3)
-	} else if n > len(m.Subtopologies) {
-		clear(m.Subtopologies[len(m.Subtopologies):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Subtopologies = m.Subtopologies[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.Subtopologies, &slabs.TopologyDescriptionSubtopology, remaining, "Subtopologies")
 	subtopologiesLeft := codec.Groups(remaining, len(m.Subtopologies))
 	for j := range m.Subtopologies {
 		if i = m.Subtopologies[j].decode(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
@@ -1358,13 +1272,7 @@ func (m *StreamsGroupDescribeResponseTopologyDescription) decode(d *codec.Decode
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 15, "GlobalStores") // checks that the input has 15+ bytes per element
-	if n > cap(m.GlobalStores) || m.GlobalStores == nil {
-		m.GlobalStores = slabs.streamsGroupDescribeResponseTopologyDescriptionGlobalStoreList.Make(n, remaining, (len(b)-i)/15)
-	} else if n > len(m.GlobalStores) {
-		clear(m.GlobalStores[len(m.GlobalStores):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.GlobalStores = m.GlobalStores[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 15, &m.GlobalStores, &slabs.TopologyDescriptionGlobalStore, remaining, "GlobalStores")
 	globalStoresLeft := codec.Groups(remaining, len(m.GlobalStores))
 	for j := range m.GlobalStores {
 		if i = m.GlobalStores[j].decode(d, b, i, version, slabs, globalStoresLeft-j); i < 0 {
@@ -1394,13 +1302,7 @@ func (m *StreamsGroupDescribeResponseTopologyDescriptionSubtopology) encode(e *c
 func (m *StreamsGroupDescribeResponseTopologyDescriptionSubtopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Nodes") // checks that the input has 7+ bytes per element
-	if n > cap(m.Nodes) || m.Nodes == nil {
-		m.Nodes = slabs.streamsGroupDescribeResponseTopologyDescriptionNodeList.Make(n, remaining, (len(b)-i)/7)
-	} else if n > len(m.Nodes) {
-		clear(m.Nodes[len(m.Nodes):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Nodes = m.Nodes[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 7, &m.Nodes, &slabs.TopologyDescriptionNode, remaining, "Nodes")
 	nodesLeft := codec.Groups(remaining, len(m.Nodes))
 	for j := range m.Nodes {
 		if i = m.Nodes[j].decode(d, b, i, version, slabs, nodesLeft-j); i < 0 {
@@ -1413,7 +1315,7 @@ func (m *StreamsGroupDescribeResponseTopologyDescriptionSubtopology) decode(d *c
 
 func (m *StreamsGroupDescribeResponseTopologyDescriptionNode) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
-	b = append(b, byte(m.NodeType))
+	b = codec.AppendInt8(b, m.NodeType)
 	b = e.Strings(b, codec.Compact, m.SourceTopics, "SourceTopics")
 	b = e.CompactNullString(b, m.SinkTopic, "SinkTopic")
 	b = e.Strings(b, codec.Compact, m.Stores, "Stores")
@@ -1427,7 +1329,7 @@ func (m *StreamsGroupDescribeResponseTopologyDescriptionNode) decode(d *codec.De
 	if i < 0 || len(b)-i < 1 {
 		return d.ShortRun(b, i, "NodeType:1")
 	}
-	m.NodeType = int8(b[i])
+	m.NodeType = codec.RunAt(b, i, 1).Int8(0)
 	i++
 
 	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 3*remaining, "SourceTopics")

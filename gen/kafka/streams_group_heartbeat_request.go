@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -406,18 +404,24 @@ func (m *StreamsGroupHeartbeatRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *StreamsGroupHeartbeatRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupHeartbeatRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *StreamsGroupHeartbeatRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&streamsGroupHeartbeatRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs streamsGroupHeartbeatRequestSlabs
+	*m = StreamsGroupHeartbeatRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &streamsGroupHeartbeatRequestInfo, version)
 }
@@ -516,13 +520,13 @@ func (m *StreamsGroupHeartbeatRequestTaskIds) SetDefaults() {
 // streamsGroupHeartbeatRequestSlabs batches the allocations of nested slices.
 // See [codec.Slab].
 type streamsGroupHeartbeatRequestSlabs struct {
-	int16s                                           codec.Slab[int16]
-	int32s                                           codec.Slab[int32]
-	streamsGroupHeartbeatRequestCopartitionGroupList codec.Slab[StreamsGroupHeartbeatRequestCopartitionGroup]
-	streamsGroupHeartbeatRequestKeyValueList         codec.Slab[StreamsGroupHeartbeatRequestKeyValue]
-	streamsGroupHeartbeatRequestSubtopologyList      codec.Slab[StreamsGroupHeartbeatRequestSubtopology]
-	streamsGroupHeartbeatRequestTopicInfoList        codec.Slab[StreamsGroupHeartbeatRequestTopicInfo]
-	strings                                          codec.Slab[string]
+	CopartitionGroup codec.Slab[StreamsGroupHeartbeatRequestCopartitionGroup]
+	KeyValue         codec.Slab[StreamsGroupHeartbeatRequestKeyValue]
+	Subtopology      codec.Slab[StreamsGroupHeartbeatRequestSubtopology]
+	TopicInfo        codec.Slab[StreamsGroupHeartbeatRequestTopicInfo]
+	int16s           codec.Slab[int16]
+	int32s           codec.Slab[int32]
+	strings          codec.Slab[string]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -531,13 +535,13 @@ func (m *StreamsGroupHeartbeatRequest) encode(e *codec.Encoder, b []byte, versio
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 
 	b = codec.Extend(b, 8)
-	p := b[len(b)-8:]
-	binary.BigEndian.PutUint32(p, uint32(m.MemberEpoch))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.EndpointInformationEpoch))
+	p := codec.LastRun(b, 8)
+	p.PutInt32(0, m.MemberEpoch)
+	p.PutInt32(4, m.EndpointInformationEpoch)
 
 	b = e.CompactNullString(b, m.InstanceId, "InstanceId")
 	b = e.CompactNullString(b, m.RackId, "RackId")
-	b = binary.BigEndian.AppendUint32(b, uint32(m.RebalanceTimeoutMs))
+	b = codec.AppendInt32(b, m.RebalanceTimeoutMs)
 	if m.Topology == nil {
 		b = append(b, 0xff) // null
 	} else if b = append(b, 1); !e.Failed() { // 1 means not null
@@ -599,11 +603,11 @@ func (m *StreamsGroupHeartbeatRequest) encode(e *codec.Encoder, b []byte, versio
 		}
 	}
 
-	b = append(b, codec.BoolByte(m.ShutdownApplication))
+	b = codec.AppendBool(b, m.ShutdownApplication)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupHeartbeatRequestSlabs) int {
 	var present bool
@@ -614,60 +618,26 @@ func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int,
 	i = d.CompactNullString(b, i, &m.InstanceId, "InstanceId")
 	i = d.CompactNullString(b, i, &m.RackId, "RackId")
 	m.RebalanceTimeoutMs, i = d.Int32(b, i, "RebalanceTimeoutMs")
-	if present, i = d.Present(b, i, "Topology"); !present {
-		m.Topology = nil
-	} else {
-		if m.Topology == nil {
-			m.Topology = new(StreamsGroupHeartbeatRequestTopology)
-		}
+	if present, i = d.Present(b, i, "Topology"); present {
+		m.Topology = codec.NewAlone[StreamsGroupHeartbeatRequestTopology](d)
 		i = d.InField(m.Topology.decode(d, b, i, version, slabs, 1), "Topology")
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "ActiveTasks") // checks that the input has 3+ bytes per element
-	if n < 0 {
-		m.ActiveTasks = nil
-	} else {
-		if n > cap(m.ActiveTasks) || m.ActiveTasks == nil {
-			m.ActiveTasks = make([]StreamsGroupHeartbeatRequestTaskIds, n)
-		} else if n > len(m.ActiveTasks) {
-			clear(m.ActiveTasks[len(m.ActiveTasks):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.ActiveTasks = m.ActiveTasks[:n]
-	}
+	i = codec.Array(d, b, i, codec.Compact|codec.Nullable, 3, &m.ActiveTasks, "ActiveTasks")
 	for j := range m.ActiveTasks {
 		if i = m.ActiveTasks[j].decode(d, b, i, version, slabs, len(m.ActiveTasks)-j); i < 0 {
 			return d.InElement(i, "ActiveTasks", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "StandbyTasks") // checks that the input has 3+ bytes per element
-	if n < 0 {
-		m.StandbyTasks = nil
-	} else {
-		if n > cap(m.StandbyTasks) || m.StandbyTasks == nil {
-			m.StandbyTasks = make([]StreamsGroupHeartbeatRequestTaskIds, n)
-		} else if n > len(m.StandbyTasks) {
-			clear(m.StandbyTasks[len(m.StandbyTasks):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.StandbyTasks = m.StandbyTasks[:n]
-	}
+	i = codec.Array(d, b, i, codec.Compact|codec.Nullable, 3, &m.StandbyTasks, "StandbyTasks")
 	for j := range m.StandbyTasks {
 		if i = m.StandbyTasks[j].decode(d, b, i, version, slabs, len(m.StandbyTasks)-j); i < 0 {
 			return d.InElement(i, "StandbyTasks", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "WarmupTasks") // checks that the input has 3+ bytes per element
-	if n < 0 {
-		m.WarmupTasks = nil
-	} else {
-		if n > cap(m.WarmupTasks) || m.WarmupTasks == nil {
-			m.WarmupTasks = make([]StreamsGroupHeartbeatRequestTaskIds, n)
-		} else if n > len(m.WarmupTasks) {
-			clear(m.WarmupTasks[len(m.WarmupTasks):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.WarmupTasks = m.WarmupTasks[:n]
-	}
+	i = codec.Array(d, b, i, codec.Compact|codec.Nullable, 3, &m.WarmupTasks, "WarmupTasks")
 	for j := range m.WarmupTasks {
 		if i = m.WarmupTasks[j].decode(d, b, i, version, slabs, len(m.WarmupTasks)-j); i < 0 {
 			return d.InElement(i, "WarmupTasks", j)
@@ -675,55 +645,27 @@ func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int,
 	}
 
 	i = d.CompactNullString(b, i, &m.ProcessId, "ProcessId")
-	if present, i = d.Present(b, i, "UserEndpoint"); !present {
-		m.UserEndpoint = nil
-	} else {
-		if m.UserEndpoint == nil {
-			m.UserEndpoint = new(StreamsGroupHeartbeatRequestEndpoint)
-		}
+	if present, i = d.Present(b, i, "UserEndpoint"); present {
+		m.UserEndpoint = codec.NewAlone[StreamsGroupHeartbeatRequestEndpoint](d)
 		i = d.InField(m.UserEndpoint.decode(d, b, i, version), "UserEndpoint")
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "ClientTags") // checks that the input has 3+ bytes per element
-	if n < 0 {
-		m.ClientTags = nil
-	} else {
-		if n > cap(m.ClientTags) || m.ClientTags == nil {
-			m.ClientTags = make([]StreamsGroupHeartbeatRequestKeyValue, n)
-		}
-		m.ClientTags = m.ClientTags[:n]
-	}
+	i = codec.Array(d, b, i, codec.Compact|codec.Nullable, 3, &m.ClientTags, "ClientTags")
 	for j := range m.ClientTags {
 		if i = m.ClientTags[j].decode(d, b, i, version); i < 0 {
 			return d.InElement(i, "ClientTags", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 14, "TaskOffsets") // checks that the input has 14+ bytes per element
-	if n < 0 {
-		m.TaskOffsets = nil
-	} else {
-		if n > cap(m.TaskOffsets) || m.TaskOffsets == nil {
-			m.TaskOffsets = make([]StreamsGroupHeartbeatRequestTaskOffset, n)
-		}
-		m.TaskOffsets = m.TaskOffsets[:n]
-	}
+	i = codec.Array(d, b, i, codec.Compact|codec.Nullable, 14, &m.TaskOffsets, "TaskOffsets")
 	for j := range m.TaskOffsets {
 		if i = m.TaskOffsets[j].decode(d, b, i, version); i < 0 {
 			return d.InElement(i, "TaskOffsets", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 14, "TaskEndOffsets") // checks that the input has 14+ bytes per element
-	d.ExpectTopics(n)
-	if n < 0 {
-		m.TaskEndOffsets = nil
-	} else {
-		if n > cap(m.TaskEndOffsets) || m.TaskEndOffsets == nil {
-			m.TaskEndOffsets = make([]StreamsGroupHeartbeatRequestTaskOffset, n)
-		}
-		m.TaskEndOffsets = m.TaskEndOffsets[:n]
-	}
+	i = codec.Array(d, b, i, codec.Compact|codec.Nullable, 14, &m.TaskEndOffsets, "TaskEndOffsets")
+	d.ExpectTopics(len(m.TaskEndOffsets))
 	for j := range m.TaskEndOffsets {
 		if i = m.TaskEndOffsets[j].decode(d, b, i, version); i < 0 {
 			return d.InElement(i, "TaskEndOffsets", j)
@@ -735,7 +677,7 @@ func (m *StreamsGroupHeartbeatRequest) decode(d *codec.Decoder, b []byte, i int,
 }
 
 func (m *StreamsGroupHeartbeatRequestTopology) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.Epoch))
+	b = codec.AppendInt32(b, m.Epoch)
 
 	b = codec.AppendCompactLen(b, len(m.Subtopologies))
 	for j := range m.Subtopologies {
@@ -750,13 +692,7 @@ func (m *StreamsGroupHeartbeatRequestTopology) encode(e *codec.Encoder, b []byte
 func (m *StreamsGroupHeartbeatRequestTopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupHeartbeatRequestSlabs, remaining int) int {
 	m.Epoch, i = d.Int32(b, i, "Epoch")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 8, "Subtopologies") // checks that the input has 8+ bytes per element
-	if n > cap(m.Subtopologies) || m.Subtopologies == nil {
-		m.Subtopologies = slabs.streamsGroupHeartbeatRequestSubtopologyList.Make(n, remaining, (len(b)-i)/8)
-	} else if n > len(m.Subtopologies) {
-		clear(m.Subtopologies[len(m.Subtopologies):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Subtopologies = m.Subtopologies[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 8, &m.Subtopologies, &slabs.Subtopology, remaining, "Subtopologies")
 	subtopologiesLeft := codec.Groups(remaining, len(m.Subtopologies))
 	for j := range m.Subtopologies {
 		if i = m.Subtopologies[j].decode(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
@@ -815,13 +751,7 @@ func (m *StreamsGroupHeartbeatRequestSubtopology) decode(d *codec.Decoder, b []b
 	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 3*remaining, "SourceTopics")
 	i = d.Strings(b, i, codec.Compact, &m.SourceTopicRegex, &slabs.strings, 3*remaining, "SourceTopicRegex")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "StateChangelogTopics") // checks that the input has 9+ bytes per element
-	if n > cap(m.StateChangelogTopics) || m.StateChangelogTopics == nil {
-		m.StateChangelogTopics = slabs.streamsGroupHeartbeatRequestTopicInfoList.Make(n, 2*remaining, (len(b)-i)/9)
-	} else if n > len(m.StateChangelogTopics) {
-		clear(m.StateChangelogTopics[len(m.StateChangelogTopics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.StateChangelogTopics = m.StateChangelogTopics[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 9, &m.StateChangelogTopics, &slabs.TopicInfo, 2*remaining, "StateChangelogTopics")
 	stateChangelogTopicsLeft := codec.Groups(remaining, len(m.StateChangelogTopics))
 	for j := range m.StateChangelogTopics {
 		if i = m.StateChangelogTopics[j].decode(d, b, i, version, slabs, stateChangelogTopicsLeft-j); i < 0 {
@@ -831,13 +761,7 @@ func (m *StreamsGroupHeartbeatRequestSubtopology) decode(d *codec.Decoder, b []b
 
 	i = d.Strings(b, i, codec.Compact, &m.RepartitionSinkTopics, &slabs.strings, 3*remaining, "RepartitionSinkTopics")
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "RepartitionSourceTopics") // checks that the input has 9+ bytes per element
-	if n > cap(m.RepartitionSourceTopics) || m.RepartitionSourceTopics == nil {
-		m.RepartitionSourceTopics = slabs.streamsGroupHeartbeatRequestTopicInfoList.Make(n, 2*remaining, (len(b)-i)/9)
-	} else if n > len(m.RepartitionSourceTopics) {
-		clear(m.RepartitionSourceTopics[len(m.RepartitionSourceTopics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.RepartitionSourceTopics = m.RepartitionSourceTopics[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 9, &m.RepartitionSourceTopics, &slabs.TopicInfo, 2*remaining, "RepartitionSourceTopics")
 	repartitionSourceTopicsLeft := codec.Groups(remaining, len(m.RepartitionSourceTopics))
 	for j := range m.RepartitionSourceTopics {
 		if i = m.RepartitionSourceTopics[j].decode(d, b, i, version, slabs, repartitionSourceTopicsLeft-j); i < 0 {
@@ -845,20 +769,14 @@ func (m *StreamsGroupHeartbeatRequestSubtopology) decode(d *codec.Decoder, b []b
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 4, "CopartitionGroups") // checks that the input has 4+ bytes per element
-	if n > cap(m.CopartitionGroups) || m.CopartitionGroups == nil {
-		m.CopartitionGroups = slabs.streamsGroupHeartbeatRequestCopartitionGroupList.Make(n, remaining, (len(b)-i)/4)
-	} else if n > len(m.CopartitionGroups) {
-		clear(m.CopartitionGroups[len(m.CopartitionGroups):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.CopartitionGroups = m.CopartitionGroups[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 4, &m.CopartitionGroups, &slabs.CopartitionGroup, remaining, "CopartitionGroups")
 	copartitionGroupsLeft := codec.Groups(remaining, len(m.CopartitionGroups))
 	for j, list := 0, m.CopartitionGroups; j < len(list); j++ {
 		elem := &list[j]
 		i = codec.Ints(d, b, i, codec.Compact, &elem.SourceTopics, &slabs.int16s, 3*(copartitionGroupsLeft-j), "SourceTopics")
 		i = codec.Ints(d, b, i, codec.Compact, &elem.SourceTopicRegex, &slabs.int16s, 3*(copartitionGroupsLeft-j), "SourceTopicRegex")
 		i = codec.Ints(d, b, i, codec.Compact, &elem.RepartitionSourceTopics, &slabs.int16s, 3*(copartitionGroupsLeft-j), "RepartitionSourceTopics")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "CopartitionGroups", j)
@@ -884,9 +802,9 @@ func (m *StreamsGroupHeartbeatRequestTopicInfo) encode(e *codec.Encoder, b []byt
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.Partitions))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ReplicationFactor))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.Partitions)
+	p.PutInt16(4, m.ReplicationFactor)
 
 	b = codec.AppendCompactLen(b, len(m.TopicConfigs))
 	if e.Failed() {
@@ -907,16 +825,12 @@ func (m *StreamsGroupHeartbeatRequestTopicInfo) decode(d *codec.Decoder, b []byt
 	if i < 0 || len(b)-i < 6 {
 		return d.ShortRun(b, i, "Partitions:4 ReplicationFactor:2")
 	}
-	p := b[i : i+6]
-	m.Partitions = int32(binary.BigEndian.Uint32(p))
-	m.ReplicationFactor = int16(binary.BigEndian.Uint16(p[4:]))
+	p := codec.RunAt(b, i, 6)
+	m.Partitions = p.Int32(0)
+	m.ReplicationFactor = p.Int16(4)
 	i += 6
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "TopicConfigs") // checks that the input has 3+ bytes per element
-	if n > cap(m.TopicConfigs) || m.TopicConfigs == nil {
-		m.TopicConfigs = slabs.streamsGroupHeartbeatRequestKeyValueList.Make(n, remaining, (len(b)-i)/3)
-	}
-	m.TopicConfigs = m.TopicConfigs[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 3, &m.TopicConfigs, &slabs.KeyValue, remaining, "TopicConfigs")
 	for j := range m.TopicConfigs {
 		if i = m.TopicConfigs[j].decode(d, b, i, version); i < 0 {
 			return d.InElement(i, "TopicConfigs", j)
@@ -928,7 +842,7 @@ func (m *StreamsGroupHeartbeatRequestTopicInfo) decode(d *codec.Decoder, b []byt
 
 func (m *StreamsGroupHeartbeatRequestEndpoint) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.String(b, codec.Compact, m.Host, "Host")
-	b = binary.BigEndian.AppendUint16(b, m.Port)
+	b = codec.AppendUint16(b, m.Port)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -942,9 +856,9 @@ func (m *StreamsGroupHeartbeatRequestTaskOffset) encode(e *codec.Encoder, b []by
 	b = append(e.CompactStringLen(b, len(m.SubtopologyId), "SubtopologyId"), m.SubtopologyId...)
 
 	b = codec.Extend(b, 12)
-	p := b[len(b)-12:]
-	binary.BigEndian.PutUint32(p, uint32(m.Partition))
-	binary.BigEndian.PutUint64(p[4:], uint64(m.Offset))
+	p := codec.LastRun(b, 12)
+	p.PutInt32(0, m.Partition)
+	p.PutInt64(4, m.Offset)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
@@ -955,9 +869,9 @@ func (m *StreamsGroupHeartbeatRequestTaskOffset) decode(d *codec.Decoder, b []by
 	if i < 0 || len(b)-i < 12 {
 		return d.ShortRun(b, i, "Partition:4 Offset:8")
 	}
-	p := b[i : i+12]
-	m.Partition = int32(binary.BigEndian.Uint32(p))
-	m.Offset = int64(binary.BigEndian.Uint64(p[4:]))
+	p := codec.RunAt(b, i, 12)
+	m.Partition = p.Int32(0)
+	m.Offset = p.Int64(4)
 	i += 12
 
 	return d.UnknownTags(b, i, &m.UnknownTags)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -271,18 +269,24 @@ func (m *StreamsGroupHeartbeatResponse) EncodedSize(version int16) (int, error) 
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *StreamsGroupHeartbeatResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupHeartbeatResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *StreamsGroupHeartbeatResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&streamsGroupHeartbeatResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs streamsGroupHeartbeatResponseSlabs
+	*m = StreamsGroupHeartbeatResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &streamsGroupHeartbeatResponseInfo, version)
 }
@@ -347,33 +351,33 @@ func (m *StreamsGroupHeartbeatResponseEndpoint) SetDefaults() {
 // streamsGroupHeartbeatResponseSlabs batches the allocations of nested slices.
 // See [codec.Slab].
 type streamsGroupHeartbeatResponseSlabs struct {
-	int32s                                          codec.Slab[int32]
-	streamsGroupHeartbeatResponseTopicPartitionList codec.Slab[StreamsGroupHeartbeatResponseTopicPartition]
+	TopicPartition codec.Slab[StreamsGroupHeartbeatResponseTopicPartition]
+	int32s         codec.Slab[int32]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *StreamsGroupHeartbeatResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 
 	b = codec.Extend(b, 8)
-	p = b[len(b)-8:]
-	binary.BigEndian.PutUint32(p, uint32(m.MemberEpoch))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.HeartbeatIntervalMs))
+	p = codec.LastRun(b, 8)
+	p.PutInt32(0, m.MemberEpoch)
+	p.PutInt32(4, m.HeartbeatIntervalMs)
 
 	if version == 0 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.AcceptableRecoveryLagLegacy))
+		b = codec.AppendInt32(b, m.AcceptableRecoveryLagLegacy)
 	} else if m.AcceptableRecoveryLagLegacy != 0 {
 		return e.NotInVersion("AcceptableRecoveryLagLegacy")
 	}
-	b = binary.BigEndian.AppendUint32(b, uint32(m.TaskOffsetIntervalMs))
+	b = codec.AppendInt32(b, m.TaskOffsetIntervalMs)
 	if version >= 1 {
-		b = binary.BigEndian.AppendUint64(b, uint64(m.AcceptableRecoveryLag))
+		b = codec.AppendInt64(b, m.AcceptableRecoveryLag)
 	}
 
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.Status))
@@ -382,7 +386,7 @@ func (m *StreamsGroupHeartbeatResponse) encode(e *codec.Encoder, b []byte, versi
 	}
 	for j, list := 0, m.Status; j < len(list); j++ {
 		elem := &list[j]
-		b = append(b, byte(elem.StatusCode))
+		b = codec.AppendInt8(b, elem.StatusCode)
 		b = append(e.CompactStringLen(b, len(elem.StatusDetail), "StatusDetail"), elem.StatusDetail...)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -412,11 +416,11 @@ func (m *StreamsGroupHeartbeatResponse) encode(e *codec.Encoder, b []byte, versi
 	}
 
 	if version >= 1 {
-		b = append(b, codec.BoolByte(m.TopologyDescriptionRequired))
+		b = codec.AppendBool(b, m.TopologyDescriptionRequired)
 	} else if m.TopologyDescriptionRequired {
 		return e.NotInVersion("TopologyDescriptionRequired")
 	}
-	b = binary.BigEndian.AppendUint32(b, uint32(m.EndpointInformationEpoch))
+	b = codec.AppendInt32(b, m.EndpointInformationEpoch)
 
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.PartitionsByUserEndpoint))
 	for j := range m.PartitionsByUserEndpoint {
@@ -428,7 +432,7 @@ func (m *StreamsGroupHeartbeatResponse) encode(e *codec.Encoder, b []byte, versi
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupHeartbeatResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
@@ -439,8 +443,6 @@ func (m *StreamsGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int
 	m.HeartbeatIntervalMs, i = d.Int32(b, i, "HeartbeatIntervalMs")
 	if version == 0 {
 		m.AcceptableRecoveryLagLegacy, i = d.Int32(b, i, "AcceptableRecoveryLagLegacy")
-	} else {
-		m.AcceptableRecoveryLagLegacy = 0
 	}
 	m.TaskOffsetIntervalMs, i = d.Int32(b, i, "TaskOffsetIntervalMs")
 	if version >= 1 {
@@ -449,76 +451,38 @@ func (m *StreamsGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int
 		m.AcceptableRecoveryLag = -1
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "Status") // checks that the input has 3+ bytes per element
-	if n < 0 {
-		m.Status = nil
-	} else {
-		if n > cap(m.Status) || m.Status == nil {
-			m.Status = make([]StreamsGroupHeartbeatResponseStatus, n)
-		}
-		m.Status = m.Status[:n]
-	}
+	i = codec.Array(d, b, i, codec.Compact|codec.Nullable, 3, &m.Status, "Status")
 	for j, list := 0, m.Status; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 1 {
 			return d.InElement(d.ShortRun(b, i, "StatusCode:1"), "Status", j)
 		}
-		elem.StatusCode = int8(b[i])
+		elem.StatusCode = codec.RunAt(b, i, 1).Int8(0)
 		i++
 
 		i = d.CompactString(b, i, &elem.StatusDetail, "StatusDetail")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Status", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "ActiveTasks") // checks that the input has 3+ bytes per element
-	if n < 0 {
-		m.ActiveTasks = nil
-	} else {
-		if n > cap(m.ActiveTasks) || m.ActiveTasks == nil {
-			m.ActiveTasks = make([]StreamsGroupHeartbeatResponseTaskIds, n)
-		} else if n > len(m.ActiveTasks) {
-			clear(m.ActiveTasks[len(m.ActiveTasks):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.ActiveTasks = m.ActiveTasks[:n]
-	}
+	i = codec.Array(d, b, i, codec.Compact|codec.Nullable, 3, &m.ActiveTasks, "ActiveTasks")
 	for j := range m.ActiveTasks {
 		if i = m.ActiveTasks[j].decode(d, b, i, version, slabs, len(m.ActiveTasks)-j); i < 0 {
 			return d.InElement(i, "ActiveTasks", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "StandbyTasks") // checks that the input has 3+ bytes per element
-	if n < 0 {
-		m.StandbyTasks = nil
-	} else {
-		if n > cap(m.StandbyTasks) || m.StandbyTasks == nil {
-			m.StandbyTasks = make([]StreamsGroupHeartbeatResponseTaskIds, n)
-		} else if n > len(m.StandbyTasks) {
-			clear(m.StandbyTasks[len(m.StandbyTasks):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.StandbyTasks = m.StandbyTasks[:n]
-	}
+	i = codec.Array(d, b, i, codec.Compact|codec.Nullable, 3, &m.StandbyTasks, "StandbyTasks")
 	for j := range m.StandbyTasks {
 		if i = m.StandbyTasks[j].decode(d, b, i, version, slabs, len(m.StandbyTasks)-j); i < 0 {
 			return d.InElement(i, "StandbyTasks", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 3, "WarmupTasks") // checks that the input has 3+ bytes per element
-	if n < 0 {
-		m.WarmupTasks = nil
-	} else {
-		if n > cap(m.WarmupTasks) || m.WarmupTasks == nil {
-			m.WarmupTasks = make([]StreamsGroupHeartbeatResponseTaskIds, n)
-		} else if n > len(m.WarmupTasks) {
-			clear(m.WarmupTasks[len(m.WarmupTasks):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.WarmupTasks = m.WarmupTasks[:n]
-	}
+	i = codec.Array(d, b, i, codec.Compact|codec.Nullable, 3, &m.WarmupTasks, "WarmupTasks")
 	for j := range m.WarmupTasks {
 		if i = m.WarmupTasks[j].decode(d, b, i, version, slabs, len(m.WarmupTasks)-j); i < 0 {
 			return d.InElement(i, "WarmupTasks", j)
@@ -527,22 +491,10 @@ func (m *StreamsGroupHeartbeatResponse) decode(d *codec.Decoder, b []byte, i int
 
 	if version >= 1 {
 		m.TopologyDescriptionRequired, i = d.Bool(b, i, "TopologyDescriptionRequired")
-	} else {
-		m.TopologyDescriptionRequired = false
 	}
 	m.EndpointInformationEpoch, i = d.Int32(b, i, "EndpointInformationEpoch")
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 7, "PartitionsByUserEndpoint") // checks that the input has 7+ bytes per element
-	if n < 0 {
-		m.PartitionsByUserEndpoint = nil
-	} else {
-		if n > cap(m.PartitionsByUserEndpoint) || m.PartitionsByUserEndpoint == nil {
-			m.PartitionsByUserEndpoint = codec.MakeOuter[StreamsGroupHeartbeatResponseEndpointToPartitions](n, &slabs.streamsGroupHeartbeatResponseTopicPartitionList)
-		} else if n > len(m.PartitionsByUserEndpoint) {
-			clear(m.PartitionsByUserEndpoint[len(m.PartitionsByUserEndpoint):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.PartitionsByUserEndpoint = m.PartitionsByUserEndpoint[:n]
-	}
+	i = codec.OuterArray(d, b, i, codec.Compact|codec.Nullable, 7, &m.PartitionsByUserEndpoint, &slabs.TopicPartition, "PartitionsByUserEndpoint")
 	for j := range m.PartitionsByUserEndpoint {
 		if i = m.PartitionsByUserEndpoint[j].decode(d, b, i, version, slabs, len(m.PartitionsByUserEndpoint)-j); i < 0 {
 			return d.InElement(i, "PartitionsByUserEndpoint", j)
@@ -578,13 +530,7 @@ func (m *StreamsGroupHeartbeatResponseEndpointToPartitions) encode(e *codec.Enco
 func (m *StreamsGroupHeartbeatResponseEndpointToPartitions) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupHeartbeatResponseSlabs, remaining int) int {
 	i = d.InField(m.UserEndpoint.decode(d, b, i, version), "UserEndpoint")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActivePartitions") // checks that the input has 3+ bytes per element
-	if n > cap(m.ActivePartitions) || m.ActivePartitions == nil {
-		m.ActivePartitions = slabs.streamsGroupHeartbeatResponseTopicPartitionList.Make(n, 2*remaining, (len(b)-i)/3)
-	} else if n > len(m.ActivePartitions) {
-		clear(m.ActivePartitions[len(m.ActivePartitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.ActivePartitions = m.ActivePartitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.ActivePartitions, &slabs.TopicPartition, 2*remaining, "ActivePartitions")
 	activePartitionsLeft := codec.Groups(remaining, len(m.ActivePartitions))
 	for j := range m.ActivePartitions {
 		if i = m.ActivePartitions[j].decode(d, b, i, version, slabs, activePartitionsLeft-j); i < 0 {
@@ -592,13 +538,7 @@ func (m *StreamsGroupHeartbeatResponseEndpointToPartitions) decode(d *codec.Deco
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyPartitions") // checks that the input has 3+ bytes per element
-	if n > cap(m.StandbyPartitions) || m.StandbyPartitions == nil {
-		m.StandbyPartitions = slabs.streamsGroupHeartbeatResponseTopicPartitionList.Make(n, 2*remaining, (len(b)-i)/3)
-	} else if n > len(m.StandbyPartitions) {
-		clear(m.StandbyPartitions[len(m.StandbyPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.StandbyPartitions = m.StandbyPartitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.StandbyPartitions, &slabs.TopicPartition, 2*remaining, "StandbyPartitions")
 	standbyPartitionsLeft := codec.Groups(remaining, len(m.StandbyPartitions))
 	for j := range m.StandbyPartitions {
 		if i = m.StandbyPartitions[j].decode(d, b, i, version, slabs, standbyPartitionsLeft-j); i < 0 {
@@ -635,7 +575,7 @@ func (m *StreamsGroupHeartbeatResponseTaskIds) decode(d *codec.Decoder, b []byte
 
 func (m *StreamsGroupHeartbeatResponseEndpoint) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Host), "Host"), m.Host...)
-	b = binary.BigEndian.AppendUint16(b, m.Port)
+	b = codec.AppendUint16(b, m.Port)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -645,7 +585,7 @@ func (m *StreamsGroupHeartbeatResponseEndpoint) decode(d *codec.Decoder, b []byt
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "Port:2")
 	}
-	m.Port = binary.BigEndian.Uint16(b[i:])
+	m.Port = codec.RunAt(b, i, 2).Uint16(0)
 	i += 2
 
 	return d.UnknownTags(b, i, &m.UnknownTags)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -188,18 +186,24 @@ func (m *StreamsGroupTopologyDescriptionUpdateRequest) EncodedSize(version int16
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *StreamsGroupTopologyDescriptionUpdateRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupTopologyDescriptionUpdateRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *StreamsGroupTopologyDescriptionUpdateRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&streamsGroupTopologyDescriptionUpdateRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs streamsGroupTopologyDescriptionUpdateRequestSlabs
+	*m = StreamsGroupTopologyDescriptionUpdateRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &streamsGroupTopologyDescriptionUpdateRequestInfo, version)
 }
@@ -258,24 +262,24 @@ func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalSt
 // streamsGroupTopologyDescriptionUpdateRequestSlabs batches the allocations of
 // nested slices. See [codec.Slab].
 type streamsGroupTopologyDescriptionUpdateRequestSlabs struct {
-	streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreList codec.Slab[StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore]
-	streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeList        codec.Slab[StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode]
-	streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyList codec.Slab[StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology]
-	strings                                                                        codec.Slab[string]
+	TopologyDescriptionGlobalStore codec.Slab[StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore]
+	TopologyDescriptionNode        codec.Slab[StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode]
+	TopologyDescriptionSubtopology codec.Slab[StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology]
+	strings                        codec.Slab[string]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *StreamsGroupTopologyDescriptionUpdateRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.TopologyEpoch))
+	b = codec.AppendInt32(b, m.TopologyEpoch)
 	if !e.Failed() {
 		b = e.InField(m.TopologyDescription.encode(e, b, version), "TopologyDescription")
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupTopologyDescriptionUpdateRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyDescriptionUpdateRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
@@ -306,13 +310,7 @@ func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription) encode
 }
 
 func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyDescriptionUpdateRequestSlabs, remaining int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Subtopologies") // checks that the input has 3+ bytes per element
-	if n > cap(m.Subtopologies) || m.Subtopologies == nil {
-		m.Subtopologies = slabs.streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyList.Make(n, remaining, (len(b)-i)/3)
-	} else if n > len(m.Subtopologies) {
-		clear(m.Subtopologies[len(m.Subtopologies):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Subtopologies = m.Subtopologies[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.Subtopologies, &slabs.TopologyDescriptionSubtopology, remaining, "Subtopologies")
 	subtopologiesLeft := codec.Groups(remaining, len(m.Subtopologies))
 	for j := range m.Subtopologies {
 		if i = m.Subtopologies[j].decode(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
@@ -320,13 +318,7 @@ func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription) decode
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 15, "GlobalStores") // checks that the input has 15+ bytes per element
-	if n > cap(m.GlobalStores) || m.GlobalStores == nil {
-		m.GlobalStores = slabs.streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreList.Make(n, remaining, (len(b)-i)/15)
-	} else if n > len(m.GlobalStores) {
-		clear(m.GlobalStores[len(m.GlobalStores):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.GlobalStores = m.GlobalStores[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 15, &m.GlobalStores, &slabs.TopologyDescriptionGlobalStore, remaining, "GlobalStores")
 	globalStoresLeft := codec.Groups(remaining, len(m.GlobalStores))
 	for j := range m.GlobalStores {
 		if i = m.GlobalStores[j].decode(d, b, i, version, slabs, globalStoresLeft-j); i < 0 {
@@ -356,13 +348,7 @@ func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopol
 func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupTopologyDescriptionUpdateRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Nodes") // checks that the input has 7+ bytes per element
-	if n > cap(m.Nodes) || m.Nodes == nil {
-		m.Nodes = slabs.streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeList.Make(n, remaining, (len(b)-i)/7)
-	} else if n > len(m.Nodes) {
-		clear(m.Nodes[len(m.Nodes):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Nodes = m.Nodes[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 7, &m.Nodes, &slabs.TopologyDescriptionNode, remaining, "Nodes")
 	nodesLeft := codec.Groups(remaining, len(m.Nodes))
 	for j := range m.Nodes {
 		if i = m.Nodes[j].decode(d, b, i, version, slabs, nodesLeft-j); i < 0 {
@@ -375,7 +361,7 @@ func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopol
 
 func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
-	b = append(b, byte(m.NodeType))
+	b = codec.AppendInt8(b, m.NodeType)
 	b = e.Strings(b, codec.Compact, m.SourceTopics, "SourceTopics")
 	b = e.CompactNullString(b, m.SinkTopic, "SinkTopic")
 	b = e.Strings(b, codec.Compact, m.Stores, "Stores")
@@ -389,7 +375,7 @@ func (m *StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode) de
 	if i < 0 || len(b)-i < 1 {
 		return d.ShortRun(b, i, "NodeType:1")
 	}
-	m.NodeType = int8(b[i])
+	m.NodeType = codec.RunAt(b, i, 1).Int8(0)
 	i++
 
 	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 3*remaining, "SourceTopics")

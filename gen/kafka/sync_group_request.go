@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -141,19 +139,22 @@ func (m *SyncGroupRequest) EncodeBuffers(v *kwire.Vector, version int16) ([][]by
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *SyncGroupRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *SyncGroupRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *SyncGroupRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&syncGroupRequestInfo, version, m == nil)
 	}
-	if len(m.Assignments) > 0 {
-		m.dropInput()
-	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = SyncGroupRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &syncGroupRequestInfo, version)
 }
@@ -171,7 +172,7 @@ func (m *SyncGroupRequestAssignment) SetDefaults() { *m = SyncGroupRequestAssign
 func (m *SyncGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 3 { // not flexible
 		b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
-		b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationId))
+		b = codec.AppendInt32(b, m.GenerationId)
 		b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 		if version >= 3 {
 			b = e.ClassicNullString(b, m.GroupInstanceId, "GroupInstanceId")
@@ -204,7 +205,7 @@ func (m *SyncGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []b
 
 	// From here on, the version is flexible.
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.GenerationId))
+	b = codec.AppendInt32(b, m.GenerationId)
 	b = append(e.CompactStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 	b = e.CompactNullString(b, m.GroupInstanceId, "GroupInstanceId")
 	if version >= 5 {
@@ -219,8 +220,7 @@ func (m *SyncGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []b
 	for j, list := 0, m.Assignments; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
-		b = codec.AppendCompactLen(b, len(elem.Assignment))
-		b = e.Content(b, elem.Assignment)
+		b = e.CompactBytes(b, codec.Compact, elem.Assignment)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Assignments", j)
@@ -230,7 +230,7 @@ func (m *SyncGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []b
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *SyncGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 4)
@@ -239,29 +239,19 @@ func (m *SyncGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int
 	i = d.String(b, i, form, &m.MemberId, "MemberId")
 	if version >= 3 {
 		i = d.NullString(b, i, form, &m.GroupInstanceId, "GroupInstanceId")
-	} else {
-		m.GroupInstanceId = kwire.NullString{}
 	}
 	if version >= 5 {
 		i = d.CompactNullString(b, i, &m.ProtocolType, "ProtocolType")
 		i = d.CompactNullString(b, i, &m.ProtocolName, "ProtocolName")
-	} else {
-		m.ProtocolType = kwire.NullString{}
-		m.ProtocolName = kwire.NullString{}
 	}
 
-	n, i := d.ArrayLen(b, i, form, 3, "Assignments") // checks that the input has 3+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.Assignments) || m.Assignments == nil {
-		m.Assignments = make([]SyncGroupRequestAssignment, n)
-	}
-	m.Assignments = m.Assignments[:n]
+	i = codec.Array(d, b, i, form, 3, &m.Assignments, "Assignments")
+	d.ExpectTopics(len(m.Assignments))
 	if version <= 3 { // not flexible
 		for j, list := 0, m.Assignments; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.MemberId, "MemberId")
 			i = d.ClassicBytes(b, i, codec.Classic, &elem.Assignment, "Assignment")
-			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "Assignments", j)
 			}
@@ -271,7 +261,7 @@ func (m *SyncGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int
 			elem := &list[j]
 			i = d.CompactString(b, i, &elem.MemberId, "MemberId")
 			i = d.CompactBytes(b, i, codec.Compact, &elem.Assignment, "Assignment")
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Assignments", j)
@@ -280,17 +270,4 @@ func (m *SyncGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int
 	}
 
 	return d.Tags(b, i, form, &m.UnknownTags)
-}
-
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *SyncGroupRequest) dropInput() {
-	for j, list := 0, m.Assignments; j < len(list); j++ {
-		list[j].dropInput()
-	}
-}
-
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *SyncGroupRequestAssignment) dropInput() {
-	m.Assignment = nil
-	codec.DropTags(&m.UnknownTags)
 }

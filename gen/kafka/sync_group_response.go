@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -112,16 +110,22 @@ func (m *SyncGroupResponse) EncodeBuffers(v *kwire.Vector, version int16) ([][]b
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *SyncGroupResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *SyncGroupResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *SyncGroupResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&syncGroupResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = SyncGroupResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &syncGroupResponseInfo, version)
 }
@@ -130,9 +134,9 @@ func (m *SyncGroupResponse) DecodeWith(src []byte, version int16, flags kwire.De
 func (m *SyncGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 3 { // not flexible
 		if version >= 1 {
-			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+			b = codec.AppendInt32(b, m.ThrottleTimeMs)
 		}
-		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendErrorCode(b, m.ErrorCode)
 		b = codec.AppendClassicLen(b, len(m.Assignment))
 		b = e.Content(b, m.Assignment)
 		if !m.UnknownTags.IsEmpty() {
@@ -143,35 +147,29 @@ func (m *SyncGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []
 
 	// From here on, the version is flexible.
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	if version >= 5 {
 		b = e.CompactNullString(b, m.ProtocolType, "ProtocolType")
 		b = e.CompactNullString(b, m.ProtocolName, "ProtocolName")
 	}
-	b = codec.AppendCompactLen(b, len(m.Assignment))
-	b = e.Content(b, m.Assignment)
+	b = e.CompactBytes(b, codec.Compact, m.Assignment)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *SyncGroupResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 4)
 	if version >= 1 {
 		m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	} else {
-		m.ThrottleTimeMs = 0
 	}
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	if version >= 5 {
 		i = d.CompactNullString(b, i, &m.ProtocolType, "ProtocolType")
 		i = d.CompactNullString(b, i, &m.ProtocolName, "ProtocolName")
-	} else {
-		m.ProtocolType = kwire.NullString{}
-		m.ProtocolName = kwire.NullString{}
 	}
 	i = d.Bytes(b, i, form, &m.Assignment, "Assignment")
 	return d.Tags(b, i, form, &m.UnknownTags)

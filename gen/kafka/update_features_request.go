@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -146,17 +144,23 @@ func (m *UpdateFeaturesRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *UpdateFeaturesRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *UpdateFeaturesRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *UpdateFeaturesRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&updateFeaturesRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = UpdateFeaturesRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &updateFeaturesRequestInfo, version)
 }
@@ -178,15 +182,15 @@ func (m *UpdateFeaturesRequestFeatureUpdateKey) SetDefaults() {
 
 // encode appends m to b, and records the first error in e.
 func (m *UpdateFeaturesRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.TimeoutMs))
+	b = codec.AppendInt32(b, m.TimeoutMs)
 
 	b = codec.AppendCompactLen(b, len(m.FeatureUpdates))
 	for j, list := 0, m.FeatureUpdates; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Feature), "Feature"), elem.Feature...)
-		b = binary.BigEndian.AppendUint16(b, uint16(elem.MaxVersionLevel))
+		b = codec.AppendInt16(b, elem.MaxVersionLevel)
 		if version == 0 {
-			b = append(b, codec.BoolByte(elem.AllowDowngrade))
+			b = codec.AppendBool(b, elem.AllowDowngrade)
 			if elem.UpgradeType != 1 {
 				return e.InElement(e.NotInVersionWithDefault("UpgradeType", "1"), "FeatureUpdates", j)
 			}
@@ -194,7 +198,7 @@ func (m *UpdateFeaturesRequest) encode(e *codec.Encoder, b []byte, version int16
 			if elem.AllowDowngrade {
 				return e.InElement(e.NotInVersion("AllowDowngrade"), "FeatureUpdates", j)
 			}
-			b = append(b, byte(elem.UpgradeType))
+			b = codec.AppendInt8(b, elem.UpgradeType)
 		}
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -203,24 +207,20 @@ func (m *UpdateFeaturesRequest) encode(e *codec.Encoder, b []byte, version int16
 	}
 
 	if version >= 1 {
-		b = append(b, codec.BoolByte(m.ValidateOnly))
+		b = codec.AppendBool(b, m.ValidateOnly)
 	} else if m.ValidateOnly {
 		return e.NotInVersion("ValidateOnly")
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *UpdateFeaturesRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.TimeoutMs, i = d.Int32(b, i, "timeoutMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 4, "FeatureUpdates") // checks that the input has 4+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.FeatureUpdates) || m.FeatureUpdates == nil {
-		m.FeatureUpdates = make([]UpdateFeaturesRequestFeatureUpdateKey, n)
-	}
-	m.FeatureUpdates = m.FeatureUpdates[:n]
+	i = codec.Array(d, b, i, codec.Compact, 4, &m.FeatureUpdates, "FeatureUpdates")
+	d.ExpectTopics(len(m.FeatureUpdates))
 	for j, list := 0, m.FeatureUpdates; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Feature, "Feature")
@@ -228,28 +228,26 @@ func (m *UpdateFeaturesRequest) decode(d *codec.Decoder, b []byte, i int, versio
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "MaxVersionLevel:2"), "FeatureUpdates", j)
 		}
-		elem.MaxVersionLevel = int16(binary.BigEndian.Uint16(b[i:]))
+		elem.MaxVersionLevel = codec.RunAt(b, i, 2).Int16(0)
 		i += 2
 
 		if version == 0 {
 			if len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "AllowDowngrade:1"), "FeatureUpdates", j)
 			}
-			elem.AllowDowngrade = b[i] != 0
+			elem.AllowDowngrade = codec.RunAt(b, i, 1).Bool(0)
 			i++
 
 			elem.UpgradeType = 1
 		} else {
-			elem.AllowDowngrade = false
-
 			if len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "UpgradeType:1"), "FeatureUpdates", j)
 			}
-			elem.UpgradeType = int8(b[i])
+			elem.UpgradeType = codec.RunAt(b, i, 1).Int8(0)
 			i++
 		}
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "FeatureUpdates", j)
@@ -258,8 +256,6 @@ func (m *UpdateFeaturesRequest) decode(d *codec.Decoder, b []byte, i int, versio
 
 	if version >= 1 {
 		m.ValidateOnly, i = d.Bool(b, i, "ValidateOnly")
-	} else {
-		m.ValidateOnly = false
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }

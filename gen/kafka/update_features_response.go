@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -139,17 +137,23 @@ func (m *UpdateFeaturesResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *UpdateFeaturesResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *UpdateFeaturesResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *UpdateFeaturesResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&updateFeaturesResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = UpdateFeaturesResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &updateFeaturesResponseInfo, version)
 }
@@ -173,9 +177,9 @@ func (m *UpdateFeaturesResponseUpdatableFeatureResult) SetDefaults() {
 // encode appends m to b, and records the first error in e.
 func (m *UpdateFeaturesResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 
@@ -187,7 +191,7 @@ func (m *UpdateFeaturesResponse) encode(e *codec.Encoder, b []byte, version int1
 		for j, list := 0, m.Results; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.CompactStringLen(b, len(elem.Feature), "Feature"), elem.Feature...)
-			b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+			b = codec.AppendErrorCode(b, elem.ErrorCode)
 			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 			b = e.UnknownTags(b, elem.UnknownTags)
 			if e.Failed() {
@@ -199,20 +203,15 @@ func (m *UpdateFeaturesResponse) encode(e *codec.Encoder, b []byte, version int1
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *UpdateFeaturesResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
-	var n int
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 
 	if version <= 1 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "Results") // checks that the input has 5+ bytes per element
-		if n > cap(m.Results) || m.Results == nil {
-			m.Results = make([]UpdateFeaturesResponseUpdatableFeatureResult, n)
-		}
-		m.Results = m.Results[:n]
+		i = codec.Array(d, b, i, codec.Compact, 5, &m.Results, "Results")
 		for j, list := 0, m.Results; j < len(list); j++ {
 			elem := &list[j]
 			i = d.CompactString(b, i, &elem.Feature, "Feature")
@@ -220,18 +219,16 @@ func (m *UpdateFeaturesResponse) decode(d *codec.Decoder, b []byte, i int, versi
 			if i < 0 || len(b)-i < 2 {
 				return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Results", j)
 			}
-			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+			elem.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 			i += 2
 
 			i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Results", j)
 			}
 		}
-	} else {
-		m.Results = nil
 	}
 
 	return d.UnknownTags(b, i, &m.UnknownTags)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -154,17 +152,23 @@ func (m *UpdateRaftVoterRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *UpdateRaftVoterRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *UpdateRaftVoterRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *UpdateRaftVoterRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&updateRaftVoterRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = UpdateRaftVoterRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &updateRaftVoterRequestInfo, version)
 }
@@ -195,10 +199,10 @@ func (m *UpdateRaftVoterRequest) encode(e *codec.Encoder, b []byte, version int1
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ClusterId), "ClusterId"), m.ClusterId)
 
 	b = codec.Extend(b, 24)
-	p := b[len(b)-24:]
-	binary.BigEndian.PutUint32(p, uint32(m.CurrentLeaderEpoch))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.VoterId))
-	copy(p[8:], m.VoterDirectoryId[:])
+	p := codec.LastRun(b, 24)
+	p.PutInt32(0, m.CurrentLeaderEpoch)
+	p.PutInt32(4, m.VoterId)
+	p.PutUUID(8, m.VoterDirectoryId)
 
 	b = codec.AppendCompactLen(b, len(m.Listeners))
 	if e.Failed() {
@@ -208,7 +212,7 @@ func (m *UpdateRaftVoterRequest) encode(e *codec.Encoder, b []byte, version int1
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
-		b = binary.BigEndian.AppendUint16(b, elem.Port)
+		b = codec.AppendUint16(b, elem.Port)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Listeners", j)
@@ -219,7 +223,7 @@ func (m *UpdateRaftVoterRequest) encode(e *codec.Encoder, b []byte, version int1
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *UpdateRaftVoterRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactNullString(b, i, &m.ClusterId, "ClusterId")
@@ -227,11 +231,7 @@ func (m *UpdateRaftVoterRequest) decode(d *codec.Decoder, b []byte, i int, versi
 	m.VoterId, i = d.Int32(b, i, "VoterId")
 	m.VoterDirectoryId, i = d.UUID(b, i, "VoterDirectoryId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Listeners") // checks that the input has 5+ bytes per element
-	if n > cap(m.Listeners) || m.Listeners == nil {
-		m.Listeners = make([]UpdateRaftVoterRequestListener, n)
-	}
-	m.Listeners = m.Listeners[:n]
+	i = codec.Array(d, b, i, codec.Compact, 5, &m.Listeners, "Listeners")
 	for j, list := 0, m.Listeners; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
@@ -240,10 +240,10 @@ func (m *UpdateRaftVoterRequest) decode(d *codec.Decoder, b []byte, i int, versi
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "Port:2"), "Listeners", j)
 		}
-		elem.Port = binary.BigEndian.Uint16(b[i:])
+		elem.Port = codec.RunAt(b, i, 2).Uint16(0)
 		i += 2
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Listeners", j)
@@ -258,9 +258,9 @@ func (m *UpdateRaftVoterRequest) decode(d *codec.Decoder, b []byte, i int, versi
 
 func (m *UpdateRaftVoterRequestKRaftVersionFeature) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 4)
-	p := b[len(b)-4:]
-	binary.BigEndian.PutUint16(p, uint16(m.MinSupportedVersion))
-	binary.BigEndian.PutUint16(p[2:], uint16(m.MaxSupportedVersion))
+	p := codec.LastRun(b, 4)
+	p.PutInt16(0, m.MinSupportedVersion)
+	p.PutInt16(2, m.MaxSupportedVersion)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -116,17 +114,23 @@ func (m *UpdateRaftVoterResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *UpdateRaftVoterResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *UpdateRaftVoterResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *UpdateRaftVoterResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&updateRaftVoterResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = UpdateRaftVoterResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &updateRaftVoterResponseInfo, version)
 }
@@ -150,9 +154,9 @@ func (m *UpdateRaftVoterResponseCurrentLeader) SetDefaults() {
 // encode appends m to b, and records the first error in e.
 func (m *UpdateRaftVoterResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	if m.CurrentLeader != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
@@ -180,42 +184,32 @@ func (m *UpdateRaftVoterResponse) encodeTags(e *codec.Encoder, b []byte, version
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *UpdateRaftVoterResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.CurrentLeader = nil
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *UpdateRaftVoterResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
-	var found [1]bool
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
-			found[0], i = true, t.Start
-			if m.CurrentLeader == nil {
-				m.CurrentLeader = new(UpdateRaftVoterResponseCurrentLeader)
-			}
+			i = t.Start
+			m.CurrentLeader = codec.NewAlone[UpdateRaftVoterResponseCurrentLeader](d)
 			i = d.InField(m.CurrentLeader.decode(d, t.Bytes, i, version), "CurrentLeader")
 			t.Done(i, "CurrentLeader")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
-	}
-
-	if !found[0] {
-		m.CurrentLeader = nil
 	}
 	return t.End(d)
 }
@@ -231,12 +225,12 @@ func (m *UpdateRaftVoterResponseCurrentLeader) isDefault() bool {
 
 func (m *UpdateRaftVoterResponseCurrentLeader) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 8)
-	p := b[len(b)-8:]
-	binary.BigEndian.PutUint32(p, uint32(m.LeaderId))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderEpoch))
+	p := codec.LastRun(b, 8)
+	p.PutInt32(0, m.LeaderId)
+	p.PutInt32(4, m.LeaderEpoch)
 
 	b = e.String(b, codec.Compact, m.Host, "Host")
-	b = binary.BigEndian.AppendUint32(b, uint32(m.Port))
+	b = codec.AppendInt32(b, m.Port)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -158,17 +156,25 @@ func (m *VoteRequest) Encode(dst []byte, version int16) ([]byte, error) {
 func (m *VoteRequest) EncodedSize(version int16) (int, error) { return codec.EncodedSize(m, version) }
 
 // Decode replaces m with the message in src. See [kwire.Message].
-func (m *VoteRequest) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
+func (m *VoteRequest) Decode(src []byte, version int16) error {
+	return m.DecodeIn(nil, src, version, 0)
+}
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *VoteRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *VoteRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&voteRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs voteRequestSlabs
+	*m = VoteRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &voteRequestInfo, version)
 }
@@ -189,14 +195,14 @@ func (m *VoteRequestPartitionData) SetDefaults() { *m = VoteRequestPartitionData
 
 // voteRequestSlabs batches the allocations of nested slices. See [codec.Slab].
 type voteRequestSlabs struct {
-	voteRequestPartitionDataList codec.Slab[VoteRequestPartitionData]
+	PartitionData codec.Slab[VoteRequestPartitionData]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *VoteRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.CompactNullString(b, m.ClusterId, "ClusterId")
 	if version >= 1 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.VoterId))
+		b = codec.AppendInt32(b, m.VoterId)
 	}
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
@@ -212,7 +218,7 @@ func (m *VoteRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *VoteRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *voteRequestSlabs) int {
 	i = d.CompactNullString(b, i, &m.ClusterId, "ClusterId")
@@ -222,14 +228,8 @@ func (m *VoteRequest) decode(d *codec.Decoder, b []byte, i int, version int16, s
 		m.VoterId = -1
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[VoteRequestTopicData](n, &slabs.voteRequestPartitionDataList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 3, &m.Topics, &slabs.PartitionData, "Topics")
+	d.ExpectTopics(len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 			return d.InElement(i, "Topics", j)
@@ -249,25 +249,25 @@ func (m *VoteRequestTopicData) encode(e *codec.Encoder, b []byte, version int16)
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 12)
-		p := b[len(b)-12:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint32(p[4:], uint32(elem.ReplicaEpoch))
-		binary.BigEndian.PutUint32(p[8:], uint32(elem.ReplicaId))
+		p := codec.LastRun(b, 12)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutInt32(4, elem.ReplicaEpoch)
+		p.PutInt32(8, elem.ReplicaId)
 
 		if version >= 1 {
 			b = codec.Extend(b, 32)
-			p = b[len(b)-32:]
-			copy(p, elem.ReplicaDirectoryId[:])
-			copy(p[16:], elem.VoterDirectoryId[:])
+			p = codec.LastRun(b, 32)
+			p.PutUUID(0, elem.ReplicaDirectoryId)
+			p.PutUUID(16, elem.VoterDirectoryId)
 		}
 
 		b = codec.Extend(b, 12)
-		p = b[len(b)-12:]
-		binary.BigEndian.PutUint32(p, uint32(elem.LastOffsetEpoch))
-		binary.BigEndian.PutUint64(p[4:], uint64(elem.LastOffset))
+		p = codec.LastRun(b, 12)
+		p.PutInt32(0, elem.LastOffsetEpoch)
+		p.PutInt64(4, elem.LastOffset)
 
 		if version >= 2 {
-			b = append(b, codec.BoolByte(elem.PreVote))
+			b = codec.AppendBool(b, elem.PreVote)
 		} else if elem.PreVote {
 			return e.InElement(e.NotInVersion("PreVote"), "Partitions", j)
 		}
@@ -284,54 +284,45 @@ func (m *VoteRequestTopicData) encode(e *codec.Encoder, b []byte, version int16)
 func (m *VoteRequestTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *voteRequestSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 25, "Partitions") // checks that the input has 25+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.voteRequestPartitionDataList.Make(n, remaining, (len(b)-i)/25)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 25, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 12 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 ReplicaEpoch:4 ReplicaId:4"), "Partitions", j)
 		}
-		p := b[i : i+12]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.ReplicaEpoch = int32(binary.BigEndian.Uint32(p[4:]))
-		elem.ReplicaId = int32(binary.BigEndian.Uint32(p[8:]))
+		p := codec.RunAt(b, i, 12)
+		elem.PartitionIndex = p.Int32(0)
+		elem.ReplicaEpoch = p.Int32(4)
+		elem.ReplicaId = p.Int32(8)
 		i += 12
 
 		if version >= 1 {
 			if len(b)-i < 32 {
 				return d.InElement(d.ShortRun(b, i, "ReplicaDirectoryId:16 VoterDirectoryId:16"), "Partitions", j)
 			}
-			p = b[i : i+32]
-			elem.ReplicaDirectoryId = kwire.UUID(p)
-			elem.VoterDirectoryId = kwire.UUID(p[16:])
+			p = codec.RunAt(b, i, 32)
+			elem.ReplicaDirectoryId = p.UUID(0)
+			elem.VoterDirectoryId = p.UUID(16)
 			i += 32
-		} else {
-			elem.ReplicaDirectoryId = kwire.UUID{}
-			elem.VoterDirectoryId = kwire.UUID{}
 		}
 
 		if len(b)-i < 12 {
 			return d.InElement(d.ShortRun(b, i, "LastOffsetEpoch:4 LastOffset:8"), "Partitions", j)
 		}
-		p = b[i : i+12]
-		elem.LastOffsetEpoch = int32(binary.BigEndian.Uint32(p))
-		elem.LastOffset = int64(binary.BigEndian.Uint64(p[4:]))
+		p = codec.RunAt(b, i, 12)
+		elem.LastOffsetEpoch = p.Int32(0)
+		elem.LastOffset = p.Int64(4)
 		i += 12
 
 		if version >= 2 {
 			if len(b)-i < 1 {
 				return d.InElement(d.ShortRun(b, i, "PreVote:1"), "Partitions", j)
 			}
-			elem.PreVote = b[i] != 0
+			elem.PreVote = codec.RunAt(b, i, 1).Bool(0)
 			i++
-		} else {
-			elem.PreVote = false
 		}
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

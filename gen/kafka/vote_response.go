@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -151,17 +149,25 @@ func (m *VoteResponse) Encode(dst []byte, version int16) ([]byte, error) {
 func (m *VoteResponse) EncodedSize(version int16) (int, error) { return codec.EncodedSize(m, version) }
 
 // Decode replaces m with the message in src. See [kwire.Message].
-func (m *VoteResponse) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
+func (m *VoteResponse) Decode(src []byte, version int16) error {
+	return m.DecodeIn(nil, src, version, 0)
+}
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *VoteResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *VoteResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&voteResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs voteResponseSlabs
+	*m = VoteResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &voteResponseInfo, version)
 }
@@ -190,12 +196,12 @@ func (m *VoteResponseNodeEndpoint) SetDefaults() { *m = VoteResponseNodeEndpoint
 // voteResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type voteResponseSlabs struct {
-	voteResponsePartitionDataList codec.Slab[VoteResponsePartitionData]
+	PartitionData codec.Slab[VoteResponsePartitionData]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *VoteResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -242,37 +248,26 @@ func (m *VoteResponse) encodeTags(e *codec.Encoder, b []byte, version int16) []b
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *VoteResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *voteResponseSlabs) int {
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[VoteResponseTopicData](n, &slabs.voteResponsePartitionDataList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 3, &m.Topics, &slabs.PartitionData, "Topics")
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
 
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.NodeEndpoints = nil
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *VoteResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *voteResponseSlabs) int {
-	var found [1]bool
-	var n int
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -282,13 +277,10 @@ func (m *VoteResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int
 				t.NotInVersion("NodeEndpoints")
 				continue
 			}
-			found[0], i = true, t.Start
-			n, i = d.CompactArrayLen(t.Bytes, i, codec.Compact, 8, "NodeEndpoints") // checks that the input has 8+ bytes per element
-			d.ExpectTopics(n)
-			if n > cap(m.NodeEndpoints) || m.NodeEndpoints == nil {
-				m.NodeEndpoints = make([]VoteResponseNodeEndpoint, n)
-			}
-			m.NodeEndpoints = m.NodeEndpoints[:n]
+			i = t.Start
+			m.NodeEndpoints = nil
+			i = codec.Array(d, t.Bytes, i, codec.Compact, 8, &m.NodeEndpoints, "NodeEndpoints")
+			d.ExpectTopics(len(m.NodeEndpoints))
 			for j := range m.NodeEndpoints {
 				if i = m.NodeEndpoints[j].decode(d, t.Bytes, i, version); i < 0 {
 					return d.InElement(i, "NodeEndpoints", j)
@@ -298,10 +290,6 @@ func (m *VoteResponse) decodeTags(d *codec.Decoder, b []byte, i int, version int
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
-	}
-
-	if !found[0] {
-		m.NodeEndpoints = nil
 	}
 	return t.End(d)
 }
@@ -316,12 +304,12 @@ func (m *VoteResponseTopicData) encode(e *codec.Encoder, b []byte, version int16
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 15)
-		p := b[len(b)-15:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
-		binary.BigEndian.PutUint32(p[6:], uint32(elem.LeaderId))
-		binary.BigEndian.PutUint32(p[10:], uint32(elem.LeaderEpoch))
-		p[14] = codec.BoolByte(elem.VoteGranted)
+		p := codec.LastRun(b, 15)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutErrorCode(4, elem.ErrorCode)
+		p.PutInt32(6, elem.LeaderId)
+		p.PutInt32(10, elem.LeaderEpoch)
+		p.PutBool(14, elem.VoteGranted)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -336,25 +324,21 @@ func (m *VoteResponseTopicData) encode(e *codec.Encoder, b []byte, version int16
 func (m *VoteResponseTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *voteResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.TopicName, "TopicName")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 16, "Partitions") // checks that the input has 16+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.voteResponsePartitionDataList.Make(n, remaining, (len(b)-i)/16)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 16, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 15 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2 LeaderId:4 LeaderEpoch:4 VoteGranted:1"), "Partitions", j)
 		}
-		p := b[i : i+15]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
-		elem.LeaderId = int32(binary.BigEndian.Uint32(p[6:]))
-		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p[10:]))
-		elem.VoteGranted = p[14] != 0
+		p := codec.RunAt(b, i, 15)
+		elem.PartitionIndex = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
+		elem.LeaderId = p.Int32(6)
+		elem.LeaderEpoch = p.Int32(10)
+		elem.VoteGranted = p.Bool(14)
 		i += 15
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
@@ -365,9 +349,9 @@ func (m *VoteResponseTopicData) decode(d *codec.Decoder, b []byte, i int, versio
 }
 
 func (m *VoteResponseNodeEndpoint) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
+	b = codec.AppendInt32(b, m.NodeId)
 	b = append(e.CompactStringLen(b, len(m.Host), "Host"), m.Host...)
-	b = binary.BigEndian.AppendUint16(b, m.Port)
+	b = codec.AppendUint16(b, m.Port)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -375,7 +359,7 @@ func (m *VoteResponseNodeEndpoint) decode(d *codec.Decoder, b []byte, i int, ver
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "NodeId:4")
 	}
-	m.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
+	m.NodeId = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	i = d.CompactString(b, i, &m.Host, "Host")
@@ -383,7 +367,7 @@ func (m *VoteResponseNodeEndpoint) decode(d *codec.Decoder, b []byte, i int, ver
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "Port:2")
 	}
-	m.Port = binary.BigEndian.Uint16(b[i:])
+	m.Port = codec.RunAt(b, i, 2).Uint16(0)
 	i += 2
 
 	return d.UnknownTags(b, i, &m.UnknownTags)

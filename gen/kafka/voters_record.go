@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -121,17 +119,25 @@ func (m *VotersRecord) Encode(dst []byte, version int16) ([]byte, error) {
 func (m *VotersRecord) EncodedSize(version int16) (int, error) { return codec.EncodedSize(m, version) }
 
 // Decode replaces m with the message in src. See [kwire.Message].
-func (m *VotersRecord) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
+func (m *VotersRecord) Decode(src []byte, version int16) error {
+	return m.DecodeIn(nil, src, version, 0)
+}
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *VotersRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *VotersRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&votersRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs votersRecordSlabs
+	*m = VotersRecord{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &votersRecordInfo, version)
 }
@@ -173,12 +179,12 @@ func (m *VotersRecordKRaftVersionFeature) SetDefaults() { *m = VotersRecordKRaft
 // votersRecordSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type votersRecordSlabs struct {
-	votersRecordEndpointList codec.Slab[VotersRecordEndpoint]
+	Endpoint codec.Slab[VotersRecordEndpoint]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *VotersRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint16(b, uint16(m.Version))
+	b = codec.AppendInt16(b, m.Version)
 
 	b = codec.AppendCompactLen(b, len(m.Voters))
 	for j := range m.Voters {
@@ -190,18 +196,12 @@ func (m *VotersRecord) encode(e *codec.Encoder, b []byte, version int16) []byte 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *VotersRecord) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *votersRecordSlabs) int {
 	m.Version, i = d.Int16(b, i, "Version")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 27, "Voters") // checks that the input has 27+ bytes per element
-	if n > cap(m.Voters) || m.Voters == nil {
-		m.Voters = codec.MakeOuter[VotersRecordVoter](n, &slabs.votersRecordEndpointList)
-	} else if n > len(m.Voters) {
-		clear(m.Voters[len(m.Voters):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Voters = m.Voters[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 27, &m.Voters, &slabs.Endpoint, "Voters")
 	for j := range m.Voters {
 		if i = m.Voters[j].decode(d, b, i, version, slabs, len(m.Voters)-j); i < 0 {
 			return d.InElement(i, "Voters", j)
@@ -213,16 +213,16 @@ func (m *VotersRecord) decode(d *codec.Decoder, b []byte, i int, version int16, 
 
 func (m *VotersRecordVoter) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 20)
-	p := b[len(b)-20:]
-	binary.BigEndian.PutUint32(p, uint32(m.VoterId))
-	copy(p[4:], m.VoterDirectoryId[:])
+	p := codec.LastRun(b, 20)
+	p.PutInt32(0, m.VoterId)
+	p.PutUUID(4, m.VoterDirectoryId)
 
 	b = codec.AppendCompactLen(b, len(m.Endpoints))
 	for j, list := 0, m.Endpoints; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
-		b = binary.BigEndian.AppendUint16(b, elem.Port)
+		b = codec.AppendUint16(b, elem.Port)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Endpoints", j)
@@ -237,16 +237,12 @@ func (m *VotersRecordVoter) decode(d *codec.Decoder, b []byte, i int, version in
 	if len(b)-i < 20 {
 		return d.ShortRun(b, i, "VoterId:4 VoterDirectoryId:16")
 	}
-	p := b[i : i+20]
-	m.VoterId = int32(binary.BigEndian.Uint32(p))
-	m.VoterDirectoryId = kwire.UUID(p[4:])
+	p := codec.RunAt(b, i, 20)
+	m.VoterId = p.Int32(0)
+	m.VoterDirectoryId = p.UUID(4)
 	i += 20
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 5, "Endpoints") // checks that the input has 5+ bytes per element
-	if n > cap(m.Endpoints) || m.Endpoints == nil {
-		m.Endpoints = slabs.votersRecordEndpointList.Make(n, remaining, (len(b)-i)/5)
-	}
-	m.Endpoints = m.Endpoints[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 5, &m.Endpoints, &slabs.Endpoint, remaining, "Endpoints")
 	for j, list := 0, m.Endpoints; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
@@ -255,10 +251,10 @@ func (m *VotersRecordVoter) decode(d *codec.Decoder, b []byte, i int, version in
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "Port:2"), "Endpoints", j)
 		}
-		elem.Port = binary.BigEndian.Uint16(b[i:])
+		elem.Port = codec.RunAt(b, i, 2).Uint16(0)
 		i += 2
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Endpoints", j)
@@ -273,9 +269,9 @@ func (m *VotersRecordVoter) decode(d *codec.Decoder, b []byte, i int, version in
 
 func (m *VotersRecordKRaftVersionFeature) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 4)
-	p := b[len(b)-4:]
-	binary.BigEndian.PutUint16(p, uint16(m.MinSupportedVersion))
-	binary.BigEndian.PutUint16(p[2:], uint16(m.MaxSupportedVersion))
+	p := codec.LastRun(b, 4)
+	p.PutInt16(0, m.MinSupportedVersion)
+	p.PutInt16(2, m.MaxSupportedVersion)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
@@ -284,9 +280,9 @@ func (m *VotersRecordKRaftVersionFeature) decode(d *codec.Decoder, b []byte, i i
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "MinSupportedVersion:2 MaxSupportedVersion:2")
 	}
-	p := b[i : i+4]
-	m.MinSupportedVersion = int16(binary.BigEndian.Uint16(p))
-	m.MaxSupportedVersion = int16(binary.BigEndian.Uint16(p[2:]))
+	p := codec.RunAt(b, i, 4)
+	m.MinSupportedVersion = p.Int16(0)
+	m.MaxSupportedVersion = p.Int16(2)
 	i += 4
 
 	return d.UnknownTags(b, i, &m.UnknownTags)

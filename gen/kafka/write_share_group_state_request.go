@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -162,18 +160,24 @@ func (m *WriteShareGroupStateRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *WriteShareGroupStateRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *WriteShareGroupStateRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *WriteShareGroupStateRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&writeShareGroupStateRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
 	var slabs writeShareGroupStateRequestSlabs
+	*m = WriteShareGroupStateRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &writeShareGroupStateRequestInfo, version)
 }
@@ -220,8 +224,8 @@ func (m *WriteShareGroupStateRequestStateBatch) SetDefaults() {
 // writeShareGroupStateRequestSlabs batches the allocations of nested slices.
 // See [codec.Slab].
 type writeShareGroupStateRequestSlabs struct {
-	writeShareGroupStateRequestPartitionDataList codec.Slab[WriteShareGroupStateRequestPartitionData]
-	writeShareGroupStateRequestStateBatchList    codec.Slab[WriteShareGroupStateRequestStateBatch]
+	PartitionData codec.Slab[WriteShareGroupStateRequestPartitionData]
+	StateBatch    codec.Slab[WriteShareGroupStateRequestStateBatch]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -241,18 +245,12 @@ func (m *WriteShareGroupStateRequest) encode(e *codec.Encoder, b []byte, version
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *WriteShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeShareGroupStateRequestSlabs) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 18, "Topics") // checks that the input has 18+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = codec.MakeOuter[WriteShareGroupStateRequestWriteStateData](n, &slabs.writeShareGroupStateRequestPartitionDataList)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 18, &m.Topics, &slabs.PartitionData, "Topics")
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
 			return d.InElement(i, "Topics", j)
@@ -263,7 +261,7 @@ func (m *WriteShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int, 
 }
 
 func (m *WriteShareGroupStateRequestWriteStateData) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j := range m.Partitions {
@@ -279,16 +277,10 @@ func (m *WriteShareGroupStateRequestWriteStateData) decode(d *codec.Decoder, b [
 	if len(b)-i < 16 {
 		return d.ShortRun(b, i, "TopicId:16")
 	}
-	m.TopicId = kwire.UUID(b[i:])
+	m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 	i += 16
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 22, "Partitions") // checks that the input has 22+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.writeShareGroupStateRequestPartitionDataList.Make(n, remaining, (len(b)-i)/22)
-	} else if n > len(m.Partitions) {
-		clear(m.Partitions[len(m.Partitions):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 22, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
 	for j := range m.Partitions {
 		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
@@ -301,25 +293,25 @@ func (m *WriteShareGroupStateRequestWriteStateData) decode(d *codec.Decoder, b [
 
 func (m *WriteShareGroupStateRequestPartitionData) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 20)
-	p := b[len(b)-20:]
-	binary.BigEndian.PutUint32(p, uint32(m.Partition))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.StateEpoch))
-	binary.BigEndian.PutUint32(p[8:], uint32(m.LeaderEpoch))
-	binary.BigEndian.PutUint64(p[12:], uint64(m.StartOffset))
+	p := codec.LastRun(b, 20)
+	p.PutInt32(0, m.Partition)
+	p.PutInt32(4, m.StateEpoch)
+	p.PutInt32(8, m.LeaderEpoch)
+	p.PutInt64(12, m.StartOffset)
 
 	if version >= 1 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.DeliveryCompleteCount))
+		b = codec.AppendInt32(b, m.DeliveryCompleteCount)
 	}
 
 	b = codec.AppendCompactLen(b, len(m.StateBatches))
 	for j, list := 0, m.StateBatches; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 19)
-		p := b[len(b)-19:]
-		binary.BigEndian.PutUint64(p, uint64(elem.FirstOffset))
-		binary.BigEndian.PutUint64(p[8:], uint64(elem.LastOffset))
-		p[16] = byte(elem.DeliveryState)
-		binary.BigEndian.PutUint16(p[17:], uint16(elem.DeliveryCount))
+		p := codec.LastRun(b, 19)
+		p.PutInt64(0, elem.FirstOffset)
+		p.PutInt64(8, elem.LastOffset)
+		p.PutInt8(16, elem.DeliveryState)
+		p.PutInt16(17, elem.DeliveryCount)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -335,41 +327,37 @@ func (m *WriteShareGroupStateRequestPartitionData) decode(d *codec.Decoder, b []
 	if len(b)-i < 20 {
 		return d.ShortRun(b, i, "Partition:4 StateEpoch:4 LeaderEpoch:4 StartOffset:8")
 	}
-	p := b[i : i+20]
-	m.Partition = int32(binary.BigEndian.Uint32(p))
-	m.StateEpoch = int32(binary.BigEndian.Uint32(p[4:]))
-	m.LeaderEpoch = int32(binary.BigEndian.Uint32(p[8:]))
-	m.StartOffset = int64(binary.BigEndian.Uint64(p[12:]))
+	p := codec.RunAt(b, i, 20)
+	m.Partition = p.Int32(0)
+	m.StateEpoch = p.Int32(4)
+	m.LeaderEpoch = p.Int32(8)
+	m.StartOffset = p.Int64(12)
 	i += 20
 
 	if version >= 1 {
 		if len(b)-i < 4 {
 			return d.ShortRun(b, i, "DeliveryCompleteCount:4")
 		}
-		m.DeliveryCompleteCount = int32(binary.BigEndian.Uint32(b[i:]))
+		m.DeliveryCompleteCount = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 	} else {
 		m.DeliveryCompleteCount = -1
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "StateBatches") // checks that the input has 20+ bytes per element
-	if n > cap(m.StateBatches) || m.StateBatches == nil {
-		m.StateBatches = slabs.writeShareGroupStateRequestStateBatchList.Make(n, remaining, (len(b)-i)/20)
-	}
-	m.StateBatches = m.StateBatches[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 20, &m.StateBatches, &slabs.StateBatch, remaining, "StateBatches")
 	for j, list := 0, m.StateBatches; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 19 {
 			return d.InElement(d.ShortRun(b, i, "FirstOffset:8 LastOffset:8 DeliveryState:1 DeliveryCount:2"), "StateBatches", j)
 		}
-		p := b[i : i+19]
-		elem.FirstOffset = int64(binary.BigEndian.Uint64(p))
-		elem.LastOffset = int64(binary.BigEndian.Uint64(p[8:]))
-		elem.DeliveryState = int8(p[16])
-		elem.DeliveryCount = int16(binary.BigEndian.Uint16(p[17:]))
+		p := codec.RunAt(b, i, 19)
+		elem.FirstOffset = p.Int64(0)
+		elem.LastOffset = p.Int64(8)
+		elem.DeliveryState = p.Int8(16)
+		elem.DeliveryCount = p.Int16(17)
 		i += 19
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "StateBatches", j)

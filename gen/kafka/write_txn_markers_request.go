@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -128,18 +126,24 @@ func (m *WriteTxnMarkersRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *WriteTxnMarkersRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *WriteTxnMarkersRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *WriteTxnMarkersRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&writeTxnMarkersRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs writeTxnMarkersRequestSlabs
+	*m = WriteTxnMarkersRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &writeTxnMarkersRequestInfo, version)
 }
@@ -171,8 +175,8 @@ func (m *WriteTxnMarkersRequestWritableTxnMarkerTopic) SetDefaults() {
 // writeTxnMarkersRequestSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type writeTxnMarkersRequestSlabs struct {
-	int32s                                           codec.Slab[int32]
-	writeTxnMarkersRequestWritableTxnMarkerTopicList codec.Slab[WriteTxnMarkersRequestWritableTxnMarkerTopic]
+	WritableTxnMarkerTopic codec.Slab[WriteTxnMarkersRequestWritableTxnMarkerTopic]
+	int32s                 codec.Slab[int32]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -187,16 +191,10 @@ func (m *WriteTxnMarkersRequest) encode(e *codec.Encoder, b []byte, version int1
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *WriteTxnMarkersRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeTxnMarkersRequestSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 17, "Markers") // checks that the input has 17+ bytes per element
-	if n > cap(m.Markers) || m.Markers == nil {
-		m.Markers = codec.MakeOuter[WriteTxnMarkersRequestWritableTxnMarker](n, &slabs.writeTxnMarkersRequestWritableTxnMarkerTopicList)
-	} else if n > len(m.Markers) {
-		clear(m.Markers[len(m.Markers):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Markers = m.Markers[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 17, &m.Markers, &slabs.WritableTxnMarkerTopic, "Markers")
 	for j := range m.Markers {
 		if i = m.Markers[j].decode(d, b, i, version, slabs, len(m.Markers)-j); i < 0 {
 			return d.InElement(i, "Markers", j)
@@ -208,10 +206,10 @@ func (m *WriteTxnMarkersRequest) decode(d *codec.Decoder, b []byte, i int, versi
 
 func (m *WriteTxnMarkersRequestWritableTxnMarker) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 11)
-	p := b[len(b)-11:]
-	binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
-	binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
-	p[10] = codec.BoolByte(m.TransactionResult)
+	p := codec.LastRun(b, 11)
+	p.PutInt64(0, m.ProducerId)
+	p.PutInt16(8, m.ProducerEpoch)
+	p.PutBool(10, m.TransactionResult)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j, list := 0, m.Topics; j < len(list); j++ {
@@ -224,9 +222,9 @@ func (m *WriteTxnMarkersRequestWritableTxnMarker) encode(e *codec.Encoder, b []b
 		}
 	}
 
-	b = binary.BigEndian.AppendUint32(b, uint32(m.CoordinatorEpoch))
+	b = codec.AppendInt32(b, m.CoordinatorEpoch)
 	if version >= 2 {
-		b = append(b, byte(m.TransactionVersion))
+		b = codec.AppendInt8(b, m.TransactionVersion)
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
@@ -235,25 +233,19 @@ func (m *WriteTxnMarkersRequestWritableTxnMarker) decode(d *codec.Decoder, b []b
 	if len(b)-i < 11 {
 		return d.ShortRun(b, i, "ProducerId:8 ProducerEpoch:2 TransactionResult:1")
 	}
-	p := b[i : i+11]
-	m.ProducerId = int64(binary.BigEndian.Uint64(p))
-	m.ProducerEpoch = int16(binary.BigEndian.Uint16(p[8:]))
-	m.TransactionResult = p[10] != 0
+	p := codec.RunAt(b, i, 11)
+	m.ProducerId = p.Int64(0)
+	m.ProducerEpoch = p.Int16(8)
+	m.TransactionResult = p.Bool(10)
 	i += 11
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.writeTxnMarkersRequestWritableTxnMarkerTopicList.Make(n, remaining, (len(b)-i)/3)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.Topics, &slabs.WritableTxnMarkerTopic, remaining, "Topics")
 	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j, list := 0, m.Topics; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
 		i = d.CompactInt32s(b, i, &elem.PartitionIndexes, &slabs.int32s, topicsLeft-j, "PartitionIndexes")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Topics", j)
@@ -263,17 +255,15 @@ func (m *WriteTxnMarkersRequestWritableTxnMarker) decode(d *codec.Decoder, b []b
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "CoordinatorEpoch:4")
 	}
-	m.CoordinatorEpoch = int32(binary.BigEndian.Uint32(b[i:]))
+	m.CoordinatorEpoch = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	if version >= 2 {
 		if len(b)-i < 1 {
 			return d.ShortRun(b, i, "TransactionVersion:1")
 		}
-		m.TransactionVersion = int8(b[i])
+		m.TransactionVersion = codec.RunAt(b, i, 1).Int8(0)
 		i++
-	} else {
-		m.TransactionVersion = 0
 	}
 
 	return d.UnknownTags(b, i, &m.UnknownTags)

@@ -3,8 +3,6 @@
 package kafka
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -116,18 +114,24 @@ func (m *WriteTxnMarkersResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *WriteTxnMarkersResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *WriteTxnMarkersResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *WriteTxnMarkersResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&writeTxnMarkersResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs writeTxnMarkersResponseSlabs
+	*m = WriteTxnMarkersResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &writeTxnMarkersResponseInfo, version)
 }
@@ -171,8 +175,8 @@ func (m *WriteTxnMarkersResponseWritableTxnMarkerPartitionResult) SetDefaults() 
 // writeTxnMarkersResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type writeTxnMarkersResponseSlabs struct {
-	writeTxnMarkersResponseWritableTxnMarkerPartitionResultList codec.Slab[WriteTxnMarkersResponseWritableTxnMarkerPartitionResult]
-	writeTxnMarkersResponseWritableTxnMarkerTopicResultList     codec.Slab[WriteTxnMarkersResponseWritableTxnMarkerTopicResult]
+	WritableTxnMarkerPartitionResult codec.Slab[WriteTxnMarkersResponseWritableTxnMarkerPartitionResult]
+	WritableTxnMarkerTopicResult     codec.Slab[WriteTxnMarkersResponseWritableTxnMarkerTopicResult]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -187,16 +191,10 @@ func (m *WriteTxnMarkersResponse) encode(e *codec.Encoder, b []byte, version int
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *WriteTxnMarkersResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeTxnMarkersResponseSlabs) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 10, "Markers") // checks that the input has 10+ bytes per element
-	if n > cap(m.Markers) || m.Markers == nil {
-		m.Markers = codec.MakeOuter[WriteTxnMarkersResponseWritableTxnMarkerResult](n, &slabs.writeTxnMarkersResponseWritableTxnMarkerTopicResultList)
-	} else if n > len(m.Markers) {
-		clear(m.Markers[len(m.Markers):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Markers = m.Markers[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 10, &m.Markers, &slabs.WritableTxnMarkerTopicResult, "Markers")
 	for j := range m.Markers {
 		if i = m.Markers[j].decode(d, b, i, version, slabs, len(m.Markers)-j); i < 0 {
 			return d.InElement(i, "Markers", j)
@@ -207,7 +205,7 @@ func (m *WriteTxnMarkersResponse) decode(d *codec.Decoder, b []byte, i int, vers
 }
 
 func (m *WriteTxnMarkersResponseWritableTxnMarkerResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint64(b, uint64(m.ProducerId))
+	b = codec.AppendInt64(b, m.ProducerId)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -223,16 +221,10 @@ func (m *WriteTxnMarkersResponseWritableTxnMarkerResult) decode(d *codec.Decoder
 	if len(b)-i < 8 {
 		return d.ShortRun(b, i, "ProducerId:8")
 	}
-	m.ProducerId = int64(binary.BigEndian.Uint64(b[i:]))
+	m.ProducerId = codec.RunAt(b, i, 8).Int64(0)
 	i += 8
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Topics") // checks that the input has 3+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.writeTxnMarkersResponseWritableTxnMarkerTopicResultList.Make(n, remaining, (len(b)-i)/3)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.Topics, &slabs.WritableTxnMarkerTopicResult, remaining, "Topics")
 	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, topicsLeft-j); i < 0 {
@@ -253,9 +245,9 @@ func (m *WriteTxnMarkersResponseWritableTxnMarkerTopicResult) encode(e *codec.En
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 6)
-		p := b[len(b)-6:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+		p := codec.LastRun(b, 6)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutErrorCode(4, elem.ErrorCode)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -270,22 +262,18 @@ func (m *WriteTxnMarkersResponseWritableTxnMarkerTopicResult) encode(e *codec.En
 func (m *WriteTxnMarkersResponseWritableTxnMarkerTopicResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeTxnMarkersResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Partitions") // checks that the input has 7+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.writeTxnMarkersResponseWritableTxnMarkerPartitionResultList.Make(n, remaining, (len(b)-i)/7)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 7, &m.Partitions, &slabs.WritableTxnMarkerPartitionResult, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 6 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2"), "Partitions", j)
 		}
-		p := b[i : i+6]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+		p := codec.RunAt(b, i, 6)
+		elem.PartitionIndex = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
 		i += 6
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)

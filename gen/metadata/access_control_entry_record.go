@@ -92,17 +92,23 @@ func (m *AccessControlEntryRecord) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *AccessControlEntryRecord) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *AccessControlEntryRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *AccessControlEntryRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&accessControlEntryRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = AccessControlEntryRecord{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &accessControlEntryRecordInfo, version)
 }
@@ -110,24 +116,24 @@ func (m *AccessControlEntryRecord) DecodeWith(src []byte, version int16, flags k
 // encode appends m to b, and records the first error in e.
 func (m *AccessControlEntryRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 17)
-	p := b[len(b)-17:]
-	copy(p, m.Id[:])
-	p[16] = byte(m.ResourceType)
+	p := codec.LastRun(b, 17)
+	p.PutUUID(0, m.Id)
+	p.PutInt8(16, m.ResourceType)
 
 	b = append(e.CompactStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
-	b = append(b, byte(m.PatternType))
+	b = codec.AppendInt8(b, m.PatternType)
 	b = append(e.CompactStringLen(b, len(m.Principal), "Principal"), m.Principal...)
 	b = append(e.CompactStringLen(b, len(m.Host), "Host"), m.Host...)
 
 	b = codec.Extend(b, 2)
-	p = b[len(b)-2:]
-	p[0] = byte(m.Operation)
-	p[1] = byte(m.PermissionType)
+	p = codec.LastRun(b, 2)
+	p.PutInt8(0, m.Operation)
+	p.PutInt8(1, m.PermissionType)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *AccessControlEntryRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Id, i = d.UUID(b, i, "Id")

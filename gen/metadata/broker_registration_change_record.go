@@ -3,8 +3,6 @@
 package metadata
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -98,16 +96,22 @@ func (m *BrokerRegistrationChangeRecord) EncodedSize(version int16) (int, error)
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *BrokerRegistrationChangeRecord) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *BrokerRegistrationChangeRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *BrokerRegistrationChangeRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 3 {
 		return codec.Unsupported(&brokerRegistrationChangeRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = BrokerRegistrationChangeRecord{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &brokerRegistrationChangeRecordInfo, version)
 }
@@ -115,9 +119,9 @@ func (m *BrokerRegistrationChangeRecord) DecodeWith(src []byte, version int16, f
 // encode appends m to b, and records the first error in e.
 func (m *BrokerRegistrationChangeRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
-	p := b[len(b)-12:]
-	binary.BigEndian.PutUint32(p, uint32(m.BrokerId))
-	binary.BigEndian.PutUint64(p[4:], uint64(m.BrokerEpoch))
+	p := codec.LastRun(b, 12)
+	p.PutInt32(0, m.BrokerId)
+	p.PutInt64(4, m.BrokerEpoch)
 
 	if version == 0 {
 		if m.InControlledShutdown != 0 {
@@ -161,12 +165,12 @@ func (m *BrokerRegistrationChangeRecord) encodeTags(e *codec.Encoder, b []byte, 
 	var start int
 	if m.Fenced != 0 {
 		b, start = e.BeginTag(b, 0)
-		b = append(b, byte(m.Fenced))
+		b = codec.AppendInt8(b, m.Fenced)
 		b = e.EndTag(b, start)
 	}
 	if version >= 1 && m.InControlledShutdown != 0 {
 		b, start = e.BeginTag(b, 1)
-		b = append(b, byte(m.InControlledShutdown))
+		b = codec.AppendInt8(b, m.InControlledShutdown)
 		b = e.EndTag(b, start)
 	}
 	if version >= 2 && len(m.LogDirs) != 0 {
@@ -183,33 +187,26 @@ func (m *BrokerRegistrationChangeRecord) encodeTags(e *codec.Encoder, b []byte, 
 	return e.RestOfTags(b, m.UnknownTags, 4)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *BrokerRegistrationChangeRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.BrokerId, i = d.Int32(b, i, "BrokerId")
 	m.BrokerEpoch, i = d.Int64(b, i, "BrokerEpoch")
 
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.Fenced = 0
-		m.InControlledShutdown = 0
-		m.LogDirs = nil
-		m.CordonedLogDirs = nil
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *BrokerRegistrationChangeRecord) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
-	var found [4]bool
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
-			found[0], i = true, t.Start
+			i = t.Start
 			m.Fenced, i = d.Int8(t.Bytes, i, "Fenced")
 			t.Done(i, "Fenced")
 		case 1:
@@ -217,7 +214,7 @@ func (m *BrokerRegistrationChangeRecord) decodeTags(d *codec.Decoder, b []byte, 
 				t.NotInVersion("InControlledShutdown")
 				continue
 			}
-			found[1], i = true, t.Start
+			i = t.Start
 			m.InControlledShutdown, i = d.Int8(t.Bytes, i, "InControlledShutdown")
 			t.Done(i, "InControlledShutdown")
 		case 2:
@@ -225,7 +222,8 @@ func (m *BrokerRegistrationChangeRecord) decodeTags(d *codec.Decoder, b []byte, 
 				t.NotInVersion("LogDirs")
 				continue
 			}
-			found[2], i = true, t.Start
+			i = t.Start
+			m.LogDirs = nil
 			i = d.UUIDs(t.Bytes, i, codec.Compact, &m.LogDirs, nil, 1, "LogDirs")
 			t.Done(i, "LogDirs")
 		case 3:
@@ -233,25 +231,13 @@ func (m *BrokerRegistrationChangeRecord) decodeTags(d *codec.Decoder, b []byte, 
 				t.NotInVersion("CordonedLogDirs")
 				continue
 			}
-			found[3], i = true, t.Start
+			i = t.Start
+			m.CordonedLogDirs = nil
 			i = d.UUIDs(t.Bytes, i, codec.Compact|codec.Nullable, &m.CordonedLogDirs, nil, 1, "CordonedLogDirs")
 			t.Done(i, "CordonedLogDirs")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
-	}
-
-	if !found[0] {
-		m.Fenced = 0
-	}
-	if !found[1] {
-		m.InControlledShutdown = 0
-	}
-	if !found[2] {
-		m.LogDirs = nil
-	}
-	if !found[3] {
-		m.CordonedLogDirs = nil
 	}
 	return t.End(d)
 }

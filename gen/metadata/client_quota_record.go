@@ -3,9 +3,6 @@
 package metadata
 
 import (
-	"encoding/binary"
-	"math"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -94,17 +91,23 @@ func (m *ClientQuotaRecord) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ClientQuotaRecord) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ClientQuotaRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ClientQuotaRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&clientQuotaRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = ClientQuotaRecord{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &clientQuotaRecordInfo, version)
 }
@@ -140,26 +143,22 @@ func (m *ClientQuotaRecord) encode(e *codec.Encoder, b []byte, version int16) []
 	b = append(e.CompactStringLen(b, len(m.Key), "Key"), m.Key...)
 
 	b = codec.Extend(b, 9)
-	p := b[len(b)-9:]
-	binary.BigEndian.PutUint64(p, math.Float64bits(m.Value))
-	p[8] = codec.BoolByte(m.Remove)
+	p := codec.LastRun(b, 9)
+	p.PutFloat64(0, m.Value)
+	p.PutBool(8, m.Remove)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ClientQuotaRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Entity") // checks that the input has 3+ bytes per element
-	if n > cap(m.Entity) || m.Entity == nil {
-		m.Entity = make([]ClientQuotaRecordEntityData, n)
-	}
-	m.Entity = m.Entity[:n]
+	i = codec.Array(d, b, i, codec.Compact, 3, &m.Entity, "Entity")
 	for j, list := 0, m.Entity; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.EntityType, "EntityType")
 		i = d.CompactNullString(b, i, &elem.EntityName, "EntityName")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Entity", j)

@@ -80,30 +80,38 @@ func (m *ConfigRecord) Encode(dst []byte, version int16) ([]byte, error) {
 func (m *ConfigRecord) EncodedSize(version int16) (int, error) { return codec.EncodedSize(m, version) }
 
 // Decode replaces m with the message in src. See [kwire.Message].
-func (m *ConfigRecord) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
+func (m *ConfigRecord) Decode(src []byte, version int16) error {
+	return m.DecodeIn(nil, src, version, 0)
+}
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ConfigRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ConfigRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&configRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = ConfigRecord{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &configRecordInfo, version)
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *ConfigRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, byte(m.ResourceType))
+	b = codec.AppendInt8(b, m.ResourceType)
 	b = append(e.CompactStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Value), "Value"), m.Value)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ConfigRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ResourceType, i = d.Int8(b, i, "ResourceType")

@@ -3,8 +3,6 @@
 package metadata
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -88,17 +86,23 @@ func (m *DelegationTokenRecord) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *DelegationTokenRecord) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *DelegationTokenRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *DelegationTokenRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&delegationTokenRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = DelegationTokenRecord{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &delegationTokenRecordInfo, version)
 }
@@ -110,16 +114,16 @@ func (m *DelegationTokenRecord) encode(e *codec.Encoder, b []byte, version int16
 	b = e.Strings(b, codec.Compact, m.Renewers, "Renewers")
 
 	b = codec.Extend(b, 24)
-	p := b[len(b)-24:]
-	binary.BigEndian.PutUint64(p, uint64(m.IssueTimestamp))
-	binary.BigEndian.PutUint64(p[8:], uint64(m.MaxTimestamp))
-	binary.BigEndian.PutUint64(p[16:], uint64(m.ExpirationTimestamp))
+	p := codec.LastRun(b, 24)
+	p.PutInt64(0, m.IssueTimestamp)
+	p.PutInt64(8, m.MaxTimestamp)
+	p.PutInt64(16, m.ExpirationTimestamp)
 
 	b = append(e.CompactStringLen(b, len(m.TokenId), "TokenId"), m.TokenId...)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *DelegationTokenRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactString(b, i, &m.Owner, "Owner")

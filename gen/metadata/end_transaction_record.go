@@ -52,16 +52,22 @@ func (m *EndTransactionRecord) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *EndTransactionRecord) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *EndTransactionRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *EndTransactionRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&endTransactionRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = EndTransactionRecord{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &endTransactionRecordInfo, version)
 }
@@ -71,7 +77,7 @@ func (m *EndTransactionRecord) encode(e *codec.Encoder, b []byte, version int16)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *EndTransactionRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	return d.UnknownTags(b, i, &m.UnknownTags)

@@ -3,8 +3,6 @@
 package metadata
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -66,17 +64,23 @@ func (m *FeatureLevelRecord) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *FeatureLevelRecord) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *FeatureLevelRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *FeatureLevelRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&featureLevelRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
+	*m = FeatureLevelRecord{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &featureLevelRecordInfo, version)
 }
@@ -84,11 +88,11 @@ func (m *FeatureLevelRecord) DecodeWith(src []byte, version int16, flags kwire.D
 // encode appends m to b, and records the first error in e.
 func (m *FeatureLevelRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
-	b = binary.BigEndian.AppendUint16(b, uint16(m.FeatureLevel))
+	b = codec.AppendInt16(b, m.FeatureLevel)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *FeatureLevelRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactString(b, i, &m.Name, "Name")

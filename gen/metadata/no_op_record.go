@@ -47,15 +47,21 @@ func (m *NoOpRecord) Encode(dst []byte, version int16) ([]byte, error) {
 func (m *NoOpRecord) EncodedSize(version int16) (int, error) { return codec.EncodedSize(m, version) }
 
 // Decode replaces m with the message in src. See [kwire.Message].
-func (m *NoOpRecord) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
+func (m *NoOpRecord) Decode(src []byte, version int16) error { return m.DecodeIn(nil, src, version, 0) }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *NoOpRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *NoOpRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&noOpRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = NoOpRecord{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &noOpRecordInfo, version)
 }
@@ -65,7 +71,7 @@ func (m *NoOpRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *NoOpRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	return d.UnknownTags(b, i, &m.UnknownTags)

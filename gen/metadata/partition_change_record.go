@@ -3,8 +3,6 @@
 package metadata
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -147,16 +145,22 @@ func (m *PartitionChangeRecord) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *PartitionChangeRecord) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *PartitionChangeRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *PartitionChangeRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&partitionChangeRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = PartitionChangeRecord{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &partitionChangeRecordInfo, version)
 }
@@ -164,9 +168,9 @@ func (m *PartitionChangeRecord) DecodeWith(src []byte, version int16, flags kwir
 // encode appends m to b, and records the first error in e.
 func (m *PartitionChangeRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 20)
-	p := b[len(b)-20:]
-	binary.BigEndian.PutUint32(p, uint32(m.PartitionId))
-	copy(p[4:], m.TopicId[:])
+	p := codec.LastRun(b, 20)
+	p.PutInt32(0, m.PartitionId)
+	p.PutUUID(4, m.TopicId)
 
 	if version == 0 {
 		if m.Directories != nil {
@@ -228,7 +232,7 @@ func (m *PartitionChangeRecord) encodeTags(e *codec.Encoder, b []byte, version i
 	}
 	if m.Leader != -2 {
 		b, start = e.BeginTag(b, 1)
-		b = binary.BigEndian.AppendUint32(b, uint32(m.Leader))
+		b = codec.AppendInt32(b, m.Leader)
 		b = e.EndTag(b, start)
 	}
 	if m.Replicas != nil {
@@ -248,7 +252,7 @@ func (m *PartitionChangeRecord) encodeTags(e *codec.Encoder, b []byte, version i
 	}
 	if m.LeaderRecoveryState != -1 {
 		b, start = e.BeginTag(b, 5)
-		b = append(b, byte(m.LeaderRecoveryState))
+		b = codec.AppendInt8(b, m.LeaderRecoveryState)
 		b = e.EndTag(b, start)
 	}
 	if version >= 2 && m.EligibleLeaderReplicas != nil {
@@ -270,58 +274,52 @@ func (m *PartitionChangeRecord) encodeTags(e *codec.Encoder, b []byte, version i
 	return e.RestOfTags(b, m.UnknownTags, 9)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *PartitionChangeRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.PartitionId, i = d.Int32(b, i, "PartitionId")
 	m.TopicId, i = d.UUID(b, i, "TopicId")
 
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.Isr = nil
-		m.Leader = -2
-		m.Replicas = nil
-		m.RemovingReplicas = nil
-		m.AddingReplicas = nil
-		m.LeaderRecoveryState = -1
-		m.EligibleLeaderReplicas = nil
-		m.LastKnownElr = nil
-		m.Directories = nil
+	m.Leader = -2
+	m.LeaderRecoveryState = -1
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *PartitionChangeRecord) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
-	var found [9]bool
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
-			found[0], i = true, t.Start
+			i = t.Start
+			m.Isr = nil
 			i = codec.Ints(d, t.Bytes, i, codec.Compact|codec.Nullable, &m.Isr, nil, 1, "Isr")
 			t.Done(i, "Isr")
 		case 1:
-			found[1], i = true, t.Start
+			i = t.Start
 			m.Leader, i = d.Int32(t.Bytes, i, "Leader")
 			t.Done(i, "Leader")
 		case 2:
-			found[2], i = true, t.Start
+			i = t.Start
+			m.Replicas = nil
 			i = codec.Ints(d, t.Bytes, i, codec.Compact|codec.Nullable, &m.Replicas, nil, 1, "Replicas")
 			t.Done(i, "Replicas")
 		case 3:
-			found[3], i = true, t.Start
+			i = t.Start
+			m.RemovingReplicas = nil
 			i = codec.Ints(d, t.Bytes, i, codec.Compact|codec.Nullable, &m.RemovingReplicas, nil, 1, "RemovingReplicas")
 			t.Done(i, "RemovingReplicas")
 		case 4:
-			found[4], i = true, t.Start
+			i = t.Start
+			m.AddingReplicas = nil
 			i = codec.Ints(d, t.Bytes, i, codec.Compact|codec.Nullable, &m.AddingReplicas, nil, 1, "AddingReplicas")
 			t.Done(i, "AddingReplicas")
 		case 5:
-			found[5], i = true, t.Start
+			i = t.Start
 			m.LeaderRecoveryState, i = d.Int8(t.Bytes, i, "LeaderRecoveryState")
 			t.Done(i, "LeaderRecoveryState")
 		case 6:
@@ -329,7 +327,8 @@ func (m *PartitionChangeRecord) decodeTags(d *codec.Decoder, b []byte, i int, ve
 				t.NotInVersion("EligibleLeaderReplicas")
 				continue
 			}
-			found[6], i = true, t.Start
+			i = t.Start
+			m.EligibleLeaderReplicas = nil
 			i = codec.Ints(d, t.Bytes, i, codec.Compact|codec.Nullable, &m.EligibleLeaderReplicas, nil, 1, "EligibleLeaderReplicas")
 			t.Done(i, "EligibleLeaderReplicas")
 		case 7:
@@ -337,7 +336,8 @@ func (m *PartitionChangeRecord) decodeTags(d *codec.Decoder, b []byte, i int, ve
 				t.NotInVersion("LastKnownElr")
 				continue
 			}
-			found[7], i = true, t.Start
+			i = t.Start
+			m.LastKnownElr = nil
 			i = codec.Ints(d, t.Bytes, i, codec.Compact|codec.Nullable, &m.LastKnownElr, nil, 1, "LastKnownElr")
 			t.Done(i, "LastKnownElr")
 		case 8:
@@ -345,40 +345,13 @@ func (m *PartitionChangeRecord) decodeTags(d *codec.Decoder, b []byte, i int, ve
 				t.NotInVersion("Directories")
 				continue
 			}
-			found[8], i = true, t.Start
+			i = t.Start
+			m.Directories = nil
 			i = d.UUIDs(t.Bytes, i, codec.Compact|codec.Nullable, &m.Directories, nil, 1, "Directories")
 			t.Done(i, "Directories")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
-	}
-
-	if !found[0] {
-		m.Isr = nil
-	}
-	if !found[1] {
-		m.Leader = -2
-	}
-	if !found[2] {
-		m.Replicas = nil
-	}
-	if !found[3] {
-		m.RemovingReplicas = nil
-	}
-	if !found[4] {
-		m.AddingReplicas = nil
-	}
-	if !found[5] {
-		m.LeaderRecoveryState = -1
-	}
-	if !found[6] {
-		m.EligibleLeaderReplicas = nil
-	}
-	if !found[7] {
-		m.LastKnownElr = nil
-	}
-	if !found[8] {
-		m.Directories = nil
 	}
 	return t.End(d)
 }

@@ -3,8 +3,6 @@
 package metadata
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -148,16 +146,22 @@ func (m *PartitionRecord) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *PartitionRecord) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *PartitionRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *PartitionRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 2 {
 		return codec.Unsupported(&partitionRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = PartitionRecord{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &partitionRecordInfo, version)
 }
@@ -165,9 +169,9 @@ func (m *PartitionRecord) DecodeWith(src []byte, version int16, flags kwire.Deco
 // encode appends m to b, and records the first error in e.
 func (m *PartitionRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 20)
-	p := b[len(b)-20:]
-	binary.BigEndian.PutUint32(p, uint32(m.PartitionId))
-	copy(p[4:], m.TopicId[:])
+	p := codec.LastRun(b, 20)
+	p.PutInt32(0, m.PartitionId)
+	p.PutUUID(4, m.TopicId)
 
 	b = codec.AppendInts(b, codec.Compact, m.Replicas)
 	b = codec.AppendInts(b, codec.Compact, m.Isr)
@@ -175,10 +179,10 @@ func (m *PartitionRecord) encode(e *codec.Encoder, b []byte, version int16) []by
 	b = codec.AppendInts(b, codec.Compact, m.AddingReplicas)
 
 	b = codec.Extend(b, 12)
-	p = b[len(b)-12:]
-	binary.BigEndian.PutUint32(p, uint32(m.Leader))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderEpoch))
-	binary.BigEndian.PutUint32(p[8:], uint32(m.PartitionEpoch))
+	p = codec.LastRun(b, 12)
+	p.PutInt32(0, m.Leader)
+	p.PutInt32(4, m.LeaderEpoch)
+	p.PutInt32(8, m.PartitionEpoch)
 
 	if version >= 1 {
 		b = codec.AppendUUIDs(b, codec.Compact, m.Directories)
@@ -217,7 +221,7 @@ func (m *PartitionRecord) encodeTags(e *codec.Encoder, b []byte, version int16) 
 	var start int
 	if m.LeaderRecoveryState != 0 {
 		b, start = e.BeginTag(b, 0)
-		b = append(b, byte(m.LeaderRecoveryState))
+		b = codec.AppendInt8(b, m.LeaderRecoveryState)
 		b = e.EndTag(b, start)
 	}
 	if version >= 2 && m.EligibleLeaderReplicas != nil {
@@ -234,7 +238,7 @@ func (m *PartitionRecord) encodeTags(e *codec.Encoder, b []byte, version int16) 
 	return e.RestOfTags(b, m.UnknownTags, 3)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *PartitionRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.PartitionId, i = d.Int32(b, i, "PartitionId")
@@ -248,30 +252,22 @@ func (m *PartitionRecord) decode(d *codec.Decoder, b []byte, i int, version int1
 	m.PartitionEpoch, i = d.Int32(b, i, "PartitionEpoch")
 	if version >= 1 {
 		i = d.UUIDs(b, i, codec.Compact, &m.Directories, nil, 1, "Directories")
-	} else {
-		m.Directories = nil
 	}
 
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.LeaderRecoveryState = 0
-		m.EligibleLeaderReplicas = nil
-		m.LastKnownElr = nil
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *PartitionRecord) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
-	var found [3]bool
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
-			found[0], i = true, t.Start
+			i = t.Start
 			m.LeaderRecoveryState, i = d.Int8(t.Bytes, i, "LeaderRecoveryState")
 			t.Done(i, "LeaderRecoveryState")
 		case 1:
@@ -279,7 +275,8 @@ func (m *PartitionRecord) decodeTags(d *codec.Decoder, b []byte, i int, version 
 				t.NotInVersion("EligibleLeaderReplicas")
 				continue
 			}
-			found[1], i = true, t.Start
+			i = t.Start
+			m.EligibleLeaderReplicas = nil
 			i = codec.Ints(d, t.Bytes, i, codec.Compact|codec.Nullable, &m.EligibleLeaderReplicas, nil, 1, "EligibleLeaderReplicas")
 			t.Done(i, "EligibleLeaderReplicas")
 		case 2:
@@ -287,22 +284,13 @@ func (m *PartitionRecord) decodeTags(d *codec.Decoder, b []byte, i int, version 
 				t.NotInVersion("LastKnownElr")
 				continue
 			}
-			found[2], i = true, t.Start
+			i = t.Start
+			m.LastKnownElr = nil
 			i = codec.Ints(d, t.Bytes, i, codec.Compact|codec.Nullable, &m.LastKnownElr, nil, 1, "LastKnownElr")
 			t.Done(i, "LastKnownElr")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
-	}
-
-	if !found[0] {
-		m.LeaderRecoveryState = 0
-	}
-	if !found[1] {
-		m.EligibleLeaderReplicas = nil
-	}
-	if !found[2] {
-		m.LastKnownElr = nil
 	}
 	return t.End(d)
 }

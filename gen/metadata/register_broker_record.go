@@ -3,8 +3,6 @@
 package metadata
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -211,17 +209,23 @@ func (m *RegisterBrokerRecord) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *RegisterBrokerRecord) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RegisterBrokerRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *RegisterBrokerRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 4 {
 		return codec.Unsupported(&registerBrokerRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = RegisterBrokerRecord{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &registerBrokerRecordInfo, version)
 }
@@ -246,17 +250,17 @@ func (m *RegisterBrokerRecordBrokerFeature) SetDefaults() { *m = RegisterBrokerR
 
 // encode appends m to b, and records the first error in e.
 func (m *RegisterBrokerRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.BrokerId))
+	b = codec.AppendInt32(b, m.BrokerId)
 	if version >= 2 {
-		b = append(b, codec.BoolByte(m.IsMigratingZkBroker))
+		b = codec.AppendBool(b, m.IsMigratingZkBroker)
 	} else if m.IsMigratingZkBroker {
 		return e.NotInVersion("IsMigratingZkBroker")
 	}
 
 	b = codec.Extend(b, 24)
-	p := b[len(b)-24:]
-	copy(p, m.IncarnationId[:])
-	binary.BigEndian.PutUint64(p[16:], uint64(m.BrokerEpoch))
+	p := codec.LastRun(b, 24)
+	p.PutUUID(0, m.IncarnationId)
+	p.PutInt64(16, m.BrokerEpoch)
 
 	b = codec.AppendCompactLen(b, len(m.EndPoints))
 	for j, list := 0, m.EndPoints; j < len(list); j++ {
@@ -265,9 +269,9 @@ func (m *RegisterBrokerRecord) encode(e *codec.Encoder, b []byte, version int16)
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
 
 		b = codec.Extend(b, 4)
-		p := b[len(b)-4:]
-		binary.BigEndian.PutUint16(p, elem.Port)
-		binary.BigEndian.PutUint16(p[2:], uint16(elem.SecurityProtocol))
+		p := codec.LastRun(b, 4)
+		p.PutUint16(0, elem.Port)
+		p.PutInt16(2, elem.SecurityProtocol)
 
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -281,9 +285,9 @@ func (m *RegisterBrokerRecord) encode(e *codec.Encoder, b []byte, version int16)
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
 
 		b = codec.Extend(b, 4)
-		p := b[len(b)-4:]
-		binary.BigEndian.PutUint16(p, uint16(elem.MinSupportedVersion))
-		binary.BigEndian.PutUint16(p[2:], uint16(elem.MaxSupportedVersion))
+		p := codec.LastRun(b, 4)
+		p.PutInt16(0, elem.MinSupportedVersion)
+		p.PutInt16(2, elem.MaxSupportedVersion)
 
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -292,9 +296,9 @@ func (m *RegisterBrokerRecord) encode(e *codec.Encoder, b []byte, version int16)
 	}
 
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Rack), "Rack"), m.Rack)
-	b = append(b, codec.BoolByte(m.Fenced))
+	b = codec.AppendBool(b, m.Fenced)
 	if version >= 1 {
-		b = append(b, codec.BoolByte(m.InControlledShutdown))
+		b = codec.AppendBool(b, m.InControlledShutdown)
 	} else if m.InControlledShutdown {
 		return e.NotInVersion("InControlledShutdown")
 	}
@@ -341,23 +345,17 @@ func (m *RegisterBrokerRecord) encodeTags(e *codec.Encoder, b []byte, version in
 	return e.RestOfTags(b, m.UnknownTags, 2)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *RegisterBrokerRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.BrokerId, i = d.Int32(b, i, "BrokerId")
 	if version >= 2 {
 		m.IsMigratingZkBroker, i = d.Bool(b, i, "IsMigratingZkBroker")
-	} else {
-		m.IsMigratingZkBroker = false
 	}
 	m.IncarnationId, i = d.UUID(b, i, "IncarnationId")
 	m.BrokerEpoch, i = d.Int64(b, i, "BrokerEpoch")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "EndPoints") // checks that the input has 7+ bytes per element
-	if n > cap(m.EndPoints) || m.EndPoints == nil {
-		m.EndPoints = make([]RegisterBrokerRecordBrokerEndpoint, n)
-	}
-	m.EndPoints = m.EndPoints[:n]
+	i = codec.Array(d, b, i, codec.Compact, 7, &m.EndPoints, "EndPoints")
 	for j, list := 0, m.EndPoints; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
@@ -366,23 +364,19 @@ func (m *RegisterBrokerRecord) decode(d *codec.Decoder, b []byte, i int, version
 		if i < 0 || len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "Port:2 SecurityProtocol:2"), "EndPoints", j)
 		}
-		p := b[i : i+4]
-		elem.Port = binary.BigEndian.Uint16(p)
-		elem.SecurityProtocol = int16(binary.BigEndian.Uint16(p[2:]))
+		p := codec.RunAt(b, i, 4)
+		elem.Port = p.Uint16(0)
+		elem.SecurityProtocol = p.Int16(2)
 		i += 4
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "EndPoints", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Features") // checks that the input has 6+ bytes per element
-	if n > cap(m.Features) || m.Features == nil {
-		m.Features = make([]RegisterBrokerRecordBrokerFeature, n)
-	}
-	m.Features = m.Features[:n]
+	i = codec.Array(d, b, i, codec.Compact, 6, &m.Features, "Features")
 	for j, list := 0, m.Features; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
@@ -390,12 +384,12 @@ func (m *RegisterBrokerRecord) decode(d *codec.Decoder, b []byte, i int, version
 		if i < 0 || len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "MinSupportedVersion:2 MaxSupportedVersion:2"), "Features", j)
 		}
-		p := b[i : i+4]
-		elem.MinSupportedVersion = int16(binary.BigEndian.Uint16(p))
-		elem.MaxSupportedVersion = int16(binary.BigEndian.Uint16(p[2:]))
+		p := codec.RunAt(b, i, 4)
+		elem.MinSupportedVersion = p.Int16(0)
+		elem.MaxSupportedVersion = p.Int16(2)
 		i += 4
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Features", j)
@@ -406,23 +400,16 @@ func (m *RegisterBrokerRecord) decode(d *codec.Decoder, b []byte, i int, version
 	m.Fenced, i = d.Bool(b, i, "Fenced")
 	if version >= 1 {
 		m.InControlledShutdown, i = d.Bool(b, i, "InControlledShutdown")
-	} else {
-		m.InControlledShutdown = false
 	}
 
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.LogDirs = nil
-		m.CordonedLogDirs = nil
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *RegisterBrokerRecord) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
-	var found [2]bool
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
@@ -432,7 +419,8 @@ func (m *RegisterBrokerRecord) decodeTags(d *codec.Decoder, b []byte, i int, ver
 				t.NotInVersion("LogDirs")
 				continue
 			}
-			found[0], i = true, t.Start
+			i = t.Start
+			m.LogDirs = nil
 			i = d.UUIDs(t.Bytes, i, codec.Compact, &m.LogDirs, nil, 1, "LogDirs")
 			t.Done(i, "LogDirs")
 		case 1:
@@ -440,19 +428,13 @@ func (m *RegisterBrokerRecord) decodeTags(d *codec.Decoder, b []byte, i int, ver
 				t.NotInVersion("CordonedLogDirs")
 				continue
 			}
-			found[1], i = true, t.Start
+			i = t.Start
+			m.CordonedLogDirs = nil
 			i = d.UUIDs(t.Bytes, i, codec.Compact|codec.Nullable, &m.CordonedLogDirs, nil, 1, "CordonedLogDirs")
 			t.Done(i, "CordonedLogDirs")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
-	}
-
-	if !found[0] {
-		m.LogDirs = nil
-	}
-	if !found[1] {
-		m.CordonedLogDirs = nil
 	}
 	return t.End(d)
 }

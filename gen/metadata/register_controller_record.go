@@ -3,8 +3,6 @@
 package metadata
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -149,17 +147,23 @@ func (m *RegisterControllerRecord) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *RegisterControllerRecord) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RegisterControllerRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *RegisterControllerRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&registerControllerRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = RegisterControllerRecord{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &registerControllerRecordInfo, version)
 }
@@ -191,10 +195,10 @@ func (m *RegisterControllerRecordControllerFeature) SetDefaults() {
 // encode appends m to b, and records the first error in e.
 func (m *RegisterControllerRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 21)
-	p := b[len(b)-21:]
-	binary.BigEndian.PutUint32(p, uint32(m.ControllerId))
-	copy(p[4:], m.IncarnationId[:])
-	p[20] = codec.BoolByte(m.ZkMigrationReady)
+	p := codec.LastRun(b, 21)
+	p.PutInt32(0, m.ControllerId)
+	p.PutUUID(4, m.IncarnationId)
+	p.PutBool(20, m.ZkMigrationReady)
 
 	b = codec.AppendCompactLen(b, len(m.EndPoints))
 	for j, list := 0, m.EndPoints; j < len(list); j++ {
@@ -203,9 +207,9 @@ func (m *RegisterControllerRecord) encode(e *codec.Encoder, b []byte, version in
 		b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
 
 		b = codec.Extend(b, 4)
-		p := b[len(b)-4:]
-		binary.BigEndian.PutUint16(p, elem.Port)
-		binary.BigEndian.PutUint16(p[2:], uint16(elem.SecurityProtocol))
+		p := codec.LastRun(b, 4)
+		p.PutUint16(0, elem.Port)
+		p.PutInt16(2, elem.SecurityProtocol)
 
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -219,9 +223,9 @@ func (m *RegisterControllerRecord) encode(e *codec.Encoder, b []byte, version in
 		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
 
 		b = codec.Extend(b, 4)
-		p := b[len(b)-4:]
-		binary.BigEndian.PutUint16(p, uint16(elem.MinSupportedVersion))
-		binary.BigEndian.PutUint16(p[2:], uint16(elem.MaxSupportedVersion))
+		p := codec.LastRun(b, 4)
+		p.PutInt16(0, elem.MinSupportedVersion)
+		p.PutInt16(2, elem.MaxSupportedVersion)
 
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -232,18 +236,14 @@ func (m *RegisterControllerRecord) encode(e *codec.Encoder, b []byte, version in
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *RegisterControllerRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ControllerId, i = d.Int32(b, i, "ControllerId")
 	m.IncarnationId, i = d.UUID(b, i, "IncarnationId")
 	m.ZkMigrationReady, i = d.Bool(b, i, "ZkMigrationReady")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "EndPoints") // checks that the input has 7+ bytes per element
-	if n > cap(m.EndPoints) || m.EndPoints == nil {
-		m.EndPoints = make([]RegisterControllerRecordControllerEndpoint, n)
-	}
-	m.EndPoints = m.EndPoints[:n]
+	i = codec.Array(d, b, i, codec.Compact, 7, &m.EndPoints, "EndPoints")
 	for j, list := 0, m.EndPoints; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
@@ -252,24 +252,20 @@ func (m *RegisterControllerRecord) decode(d *codec.Decoder, b []byte, i int, ver
 		if i < 0 || len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "Port:2 SecurityProtocol:2"), "EndPoints", j)
 		}
-		p := b[i : i+4]
-		elem.Port = binary.BigEndian.Uint16(p)
-		elem.SecurityProtocol = int16(binary.BigEndian.Uint16(p[2:]))
+		p := codec.RunAt(b, i, 4)
+		elem.Port = p.Uint16(0)
+		elem.SecurityProtocol = p.Int16(2)
 		i += 4
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "EndPoints", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 6, "Features") // checks that the input has 6+ bytes per element
-	d.ExpectTopics(n)
-	if n > cap(m.Features) || m.Features == nil {
-		m.Features = make([]RegisterControllerRecordControllerFeature, n)
-	}
-	m.Features = m.Features[:n]
+	i = codec.Array(d, b, i, codec.Compact, 6, &m.Features, "Features")
+	d.ExpectTopics(len(m.Features))
 	for j, list := 0, m.Features; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
@@ -277,12 +273,12 @@ func (m *RegisterControllerRecord) decode(d *codec.Decoder, b []byte, i int, ver
 		if i < 0 || len(b)-i < 4 {
 			return d.InElement(d.ShortRun(b, i, "MinSupportedVersion:2 MaxSupportedVersion:2"), "Features", j)
 		}
-		p := b[i : i+4]
-		elem.MinSupportedVersion = int16(binary.BigEndian.Uint16(p))
-		elem.MaxSupportedVersion = int16(binary.BigEndian.Uint16(p[2:]))
+		p := codec.RunAt(b, i, 4)
+		elem.MinSupportedVersion = p.Int16(0)
+		elem.MaxSupportedVersion = p.Int16(2)
 		i += 4
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Features", j)

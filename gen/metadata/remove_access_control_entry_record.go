@@ -60,27 +60,33 @@ func (m *RemoveAccessControlEntryRecord) EncodedSize(version int16) (int, error)
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *RemoveAccessControlEntryRecord) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RemoveAccessControlEntryRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *RemoveAccessControlEntryRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&removeAccessControlEntryRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = RemoveAccessControlEntryRecord{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &removeAccessControlEntryRecordInfo, version)
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *RemoveAccessControlEntryRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.Id[:]...)
+	b = codec.AppendUUID(b, m.Id)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *RemoveAccessControlEntryRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Id, i = d.UUID(b, i, "Id")

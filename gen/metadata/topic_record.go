@@ -57,16 +57,24 @@ func (m *TopicRecord) Encode(dst []byte, version int16) ([]byte, error) {
 func (m *TopicRecord) EncodedSize(version int16) (int, error) { return codec.EncodedSize(m, version) }
 
 // Decode replaces m with the message in src. See [kwire.Message].
-func (m *TopicRecord) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
+func (m *TopicRecord) Decode(src []byte, version int16) error {
+	return m.DecodeIn(nil, src, version, 0)
+}
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *TopicRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *TopicRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&topicRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
+	*m = TopicRecord{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &topicRecordInfo, version)
 }
@@ -74,11 +82,11 @@ func (m *TopicRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFl
 // encode appends m to b, and records the first error in e.
 func (m *TopicRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *TopicRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactString(b, i, &m.Name, "Name")

@@ -3,8 +3,6 @@
 package metadata
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -63,16 +61,22 @@ func (m *UnregisterBrokerRecord) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *UnregisterBrokerRecord) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *UnregisterBrokerRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *UnregisterBrokerRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&unregisterBrokerRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = UnregisterBrokerRecord{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &unregisterBrokerRecordInfo, version)
 }
@@ -80,14 +84,14 @@ func (m *UnregisterBrokerRecord) DecodeWith(src []byte, version int16, flags kwi
 // encode appends m to b, and records the first error in e.
 func (m *UnregisterBrokerRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
-	p := b[len(b)-12:]
-	binary.BigEndian.PutUint32(p, uint32(m.BrokerId))
-	binary.BigEndian.PutUint64(p[4:], uint64(m.BrokerEpoch))
+	p := codec.LastRun(b, 12)
+	p.PutInt32(0, m.BrokerId)
+	p.PutInt64(4, m.BrokerEpoch)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *UnregisterBrokerRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.BrokerId, i = d.Int32(b, i, "BrokerId")

@@ -3,8 +3,6 @@
 package metadata
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -98,17 +96,23 @@ func (m *UserScramCredentialRecord) EncodeBuffers(v *kwire.Vector, version int16
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *UserScramCredentialRecord) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *UserScramCredentialRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *UserScramCredentialRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&userScramCredentialRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
+	*m = UserScramCredentialRecord{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &userScramCredentialRecordInfo, version)
 }
@@ -116,18 +120,15 @@ func (m *UserScramCredentialRecord) DecodeWith(src []byte, version int16, flags 
 // encode appends m to b, and records the first error in e.
 func (m *UserScramCredentialRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
-	b = append(b, byte(m.Mechanism))
-	b = codec.AppendCompactLen(b, len(m.Salt))
-	b = e.Content(b, m.Salt)
-	b = codec.AppendCompactLen(b, len(m.StoredKey))
-	b = e.Content(b, m.StoredKey)
-	b = codec.AppendCompactLen(b, len(m.ServerKey))
-	b = e.Content(b, m.ServerKey)
-	b = binary.BigEndian.AppendUint32(b, uint32(m.Iterations))
+	b = codec.AppendInt8(b, m.Mechanism)
+	b = e.CompactBytes(b, codec.Compact, m.Salt)
+	b = e.CompactBytes(b, codec.Compact, m.StoredKey)
+	b = e.CompactBytes(b, codec.Compact, m.ServerKey)
+	b = codec.AppendInt32(b, m.Iterations)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *UserScramCredentialRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.CompactString(b, i, &m.Name, "Name")

@@ -65,27 +65,33 @@ func (m *ZkMigrationStateRecord) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ZkMigrationStateRecord) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ZkMigrationStateRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ZkMigrationStateRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&zkMigrationStateRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = ZkMigrationStateRecord{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &zkMigrationStateRecordInfo, version)
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *ZkMigrationStateRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, byte(m.ZkMigrationState))
+	b = codec.AppendInt8(b, m.ZkMigrationState)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ZkMigrationStateRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.ZkMigrationState, i = d.Int8(b, i, "ZkMigrationState")

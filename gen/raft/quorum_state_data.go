@@ -3,8 +3,6 @@
 package raft
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -136,17 +134,23 @@ func (m *QuorumStateData) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *QuorumStateData) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *QuorumStateData) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *QuorumStateData) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&quorumStateDataInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
+	*m = QuorumStateData{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &quorumStateDataInfo, version)
 }
@@ -167,13 +171,13 @@ func (m *QuorumStateData) encode(e *codec.Encoder, b []byte, version int16) []by
 	}
 
 	b = codec.Extend(b, 12)
-	p := b[len(b)-12:]
-	binary.BigEndian.PutUint32(p, uint32(m.LeaderId))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.LeaderEpoch))
-	binary.BigEndian.PutUint32(p[8:], uint32(m.VotedId))
+	p := codec.LastRun(b, 12)
+	p.PutInt32(0, m.LeaderId)
+	p.PutInt32(4, m.LeaderEpoch)
+	p.PutInt32(8, m.VotedId)
 
 	if version >= 1 {
-		b = append(b, m.VotedDirectoryId[:]...)
+		b = codec.AppendUUID(b, m.VotedDirectoryId)
 		if m.AppliedOffset != 0 {
 			return e.NotInVersion("AppliedOffset")
 		}
@@ -184,7 +188,7 @@ func (m *QuorumStateData) encode(e *codec.Encoder, b []byte, version int16) []by
 		if m.VotedDirectoryId != (kwire.UUID{}) {
 			return e.NotInVersion("VotedDirectoryId")
 		}
-		b = binary.BigEndian.AppendUint64(b, uint64(m.AppliedOffset))
+		b = codec.AppendInt64(b, m.AppliedOffset)
 
 		b = codec.AppendCompactLen(b, codec.NullableLen(m.CurrentVoters))
 		if e.Failed() {
@@ -192,7 +196,7 @@ func (m *QuorumStateData) encode(e *codec.Encoder, b []byte, version int16) []by
 		}
 		for j, list := 0, m.CurrentVoters; j < len(list); j++ {
 			elem := &list[j]
-			b = binary.BigEndian.AppendUint32(b, uint32(elem.VoterId))
+			b = codec.AppendInt32(b, elem.VoterId)
 			if elem.UnknownTags.IsEmpty() {
 				b = append(b, 0) // no tagged fields
 			} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
@@ -204,14 +208,11 @@ func (m *QuorumStateData) encode(e *codec.Encoder, b []byte, version int16) []by
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *QuorumStateData) decode(d *codec.Decoder, b []byte, i int, version int16) int {
-	var n int
 	if version == 0 {
 		i = d.CompactString(b, i, &m.ClusterId, "ClusterId")
-	} else {
-		m.ClusterId = ""
 	}
 	m.LeaderId, i = d.Int32(b, i, "LeaderId")
 	m.LeaderEpoch, i = d.Int32(b, i, "LeaderEpoch")
@@ -219,30 +220,20 @@ func (m *QuorumStateData) decode(d *codec.Decoder, b []byte, i int, version int1
 
 	if version >= 1 {
 		m.VotedDirectoryId, i = d.UUID(b, i, "VotedDirectoryId")
-		m.AppliedOffset = 0
 		m.CurrentVoters = []QuorumStateDataVoter{}
 	} else {
-		m.VotedDirectoryId = kwire.UUID{}
 		m.AppliedOffset, i = d.Int64(b, i, "AppliedOffset")
 
-		n, i = d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 5, "CurrentVoters") // checks that the input has 5+ bytes per element
-		if n < 0 {
-			m.CurrentVoters = nil
-		} else {
-			if n > cap(m.CurrentVoters) || m.CurrentVoters == nil {
-				m.CurrentVoters = make([]QuorumStateDataVoter, n)
-			}
-			m.CurrentVoters = m.CurrentVoters[:n]
-		}
+		i = codec.Array(d, b, i, codec.Compact|codec.Nullable, 5, &m.CurrentVoters, "CurrentVoters")
 		for j, list := 0, m.CurrentVoters; j < len(list); j++ {
 			elem := &list[j]
 			if len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "VoterId:4"), "CurrentVoters", j)
 			}
-			elem.VoterId = int32(binary.BigEndian.Uint32(b[i:]))
+			elem.VoterId = codec.RunAt(b, i, 4).Int32(0)
 			i += 4
 
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "CurrentVoters", j)

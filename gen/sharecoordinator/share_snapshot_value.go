@@ -3,8 +3,6 @@
 package sharecoordinator
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -136,16 +134,22 @@ func (m *ShareSnapshotValue) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ShareSnapshotValue) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareSnapshotValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ShareSnapshotValue) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&shareSnapshotValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = ShareSnapshotValue{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &shareSnapshotValueInfo, version)
 }
@@ -162,23 +166,23 @@ func (m *ShareSnapshotValueStateBatch) SetDefaults() { *m = ShareSnapshotValueSt
 // encode appends m to b, and records the first error in e.
 func (m *ShareSnapshotValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 36)
-	p := b[len(b)-36:]
-	binary.BigEndian.PutUint32(p, uint32(m.SnapshotEpoch))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.StateEpoch))
-	binary.BigEndian.PutUint32(p[8:], uint32(m.LeaderEpoch))
-	binary.BigEndian.PutUint64(p[12:], uint64(m.StartOffset))
-	binary.BigEndian.PutUint64(p[20:], uint64(m.CreateTimestamp))
-	binary.BigEndian.PutUint64(p[28:], uint64(m.WriteTimestamp))
+	p := codec.LastRun(b, 36)
+	p.PutInt32(0, m.SnapshotEpoch)
+	p.PutInt32(4, m.StateEpoch)
+	p.PutInt32(8, m.LeaderEpoch)
+	p.PutInt64(12, m.StartOffset)
+	p.PutInt64(20, m.CreateTimestamp)
+	p.PutInt64(28, m.WriteTimestamp)
 
 	b = codec.AppendCompactLen(b, len(m.StateBatches))
 	for j, list := 0, m.StateBatches; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 19)
-		p := b[len(b)-19:]
-		binary.BigEndian.PutUint64(p, uint64(elem.FirstOffset))
-		binary.BigEndian.PutUint64(p[8:], uint64(elem.LastOffset))
-		p[16] = byte(elem.DeliveryState)
-		binary.BigEndian.PutUint16(p[17:], uint16(elem.DeliveryCount))
+		p := codec.LastRun(b, 19)
+		p.PutInt64(0, elem.FirstOffset)
+		p.PutInt64(8, elem.LastOffset)
+		p.PutInt8(16, elem.DeliveryState)
+		p.PutInt16(17, elem.DeliveryCount)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -204,14 +208,14 @@ func (m *ShareSnapshotValue) encodeTags(e *codec.Encoder, b []byte, version int1
 	var start int
 	if m.DeliveryCompleteCount != -1 {
 		b, start = e.BeginTag(b, 0)
-		b = binary.BigEndian.AppendUint32(b, uint32(m.DeliveryCompleteCount))
+		b = codec.AppendInt32(b, m.DeliveryCompleteCount)
 		b = e.EndTag(b, start)
 	}
 	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ShareSnapshotValue) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.SnapshotEpoch, i = d.Int32(b, i, "SnapshotEpoch")
@@ -221,57 +225,46 @@ func (m *ShareSnapshotValue) decode(d *codec.Decoder, b []byte, i int, version i
 	m.CreateTimestamp, i = d.Int64(b, i, "CreateTimestamp")
 	m.WriteTimestamp, i = d.Int64(b, i, "WriteTimestamp")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "StateBatches") // checks that the input has 20+ bytes per element
-	if n > cap(m.StateBatches) || m.StateBatches == nil {
-		m.StateBatches = make([]ShareSnapshotValueStateBatch, n)
-	}
-	m.StateBatches = m.StateBatches[:n]
+	i = codec.Array(d, b, i, codec.Compact, 20, &m.StateBatches, "StateBatches")
 	for j, list := 0, m.StateBatches; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 19 {
 			return d.InElement(d.ShortRun(b, i, "FirstOffset:8 LastOffset:8 DeliveryState:1 DeliveryCount:2"), "StateBatches", j)
 		}
-		p := b[i : i+19]
-		elem.FirstOffset = int64(binary.BigEndian.Uint64(p))
-		elem.LastOffset = int64(binary.BigEndian.Uint64(p[8:]))
-		elem.DeliveryState = int8(p[16])
-		elem.DeliveryCount = int16(binary.BigEndian.Uint16(p[17:]))
+		p := codec.RunAt(b, i, 19)
+		elem.FirstOffset = p.Int64(0)
+		elem.LastOffset = p.Int64(8)
+		elem.DeliveryState = p.Int8(16)
+		elem.DeliveryCount = p.Int16(17)
 		i += 19
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "StateBatches", j)
 		}
 	}
 
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.DeliveryCompleteCount = -1
+	m.DeliveryCompleteCount = -1
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *ShareSnapshotValue) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
-	var found [1]bool
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
-			found[0], i = true, t.Start
+			i = t.Start
 			m.DeliveryCompleteCount, i = d.Int32(t.Bytes, i, "DeliveryCompleteCount")
 			t.Done(i, "DeliveryCompleteCount")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
-	}
-
-	if !found[0] {
-		m.DeliveryCompleteCount = -1
 	}
 	return t.End(d)
 }

@@ -3,8 +3,6 @@
 package sharecoordinator
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -68,17 +66,23 @@ func (m *ShareUpdateKey) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ShareUpdateKey) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ShareUpdateKey) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ShareUpdateKey) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&shareUpdateKeyInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
+	*m = ShareUpdateKey{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &shareUpdateKeyInfo, version)
 }
@@ -88,14 +92,14 @@ func (m *ShareUpdateKey) encode(e *codec.Encoder, b []byte, version int16) []byt
 	b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 
 	b = codec.Extend(b, 20)
-	p := b[len(b)-20:]
-	copy(p, m.TopicId[:])
-	binary.BigEndian.PutUint32(p[16:], uint32(m.Partition))
+	p := codec.LastRun(b, 20)
+	p.PutUUID(0, m.TopicId)
+	p.PutInt32(16, m.Partition)
 
 	return b
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ShareUpdateKey) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.ClassicString(b, i, &m.GroupId, "GroupId")

@@ -3,8 +3,6 @@
 package storage
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -109,16 +107,22 @@ func (m *ProducerSnapshot) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ProducerSnapshot) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ProducerSnapshot) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ProducerSnapshot) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 1 {
 		return codec.Unsupported(&producerSnapshotInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = ProducerSnapshot{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &producerSnapshotInfo, version)
 }
@@ -134,50 +138,46 @@ func (m *ProducerSnapshotProducerEntry) SetDefaults() { *m = ProducerSnapshotPro
 
 // encode appends m to b, and records the first error in e.
 func (m *ProducerSnapshot) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, m.Crc)
+	b = codec.AppendUint32(b, m.Crc)
 
 	b = codec.AppendClassicLen(b, len(m.ProducerEntries))
 	for j, list := 0, m.ProducerEntries; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 46)
-		p := b[len(b)-46:]
-		binary.BigEndian.PutUint64(p, uint64(elem.ProducerId))
-		binary.BigEndian.PutUint16(p[8:], uint16(elem.Epoch))
-		binary.BigEndian.PutUint32(p[10:], uint32(elem.LastSequence))
-		binary.BigEndian.PutUint64(p[14:], uint64(elem.LastOffset))
-		binary.BigEndian.PutUint32(p[22:], uint32(elem.OffsetDelta))
-		binary.BigEndian.PutUint64(p[26:], uint64(elem.Timestamp))
-		binary.BigEndian.PutUint32(p[34:], uint32(elem.CoordinatorEpoch))
-		binary.BigEndian.PutUint64(p[38:], uint64(elem.CurrentTxnFirstOffset))
+		p := codec.LastRun(b, 46)
+		p.PutInt64(0, elem.ProducerId)
+		p.PutInt16(8, elem.Epoch)
+		p.PutInt32(10, elem.LastSequence)
+		p.PutInt64(14, elem.LastOffset)
+		p.PutInt32(22, elem.OffsetDelta)
+		p.PutInt64(26, elem.Timestamp)
+		p.PutInt32(34, elem.CoordinatorEpoch)
+		p.PutInt64(38, elem.CurrentTxnFirstOffset)
 	}
 
 	return b
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ProducerSnapshot) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.Crc, i = d.Uint32(b, i, "Crc")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 46, "ProducerEntries") // checks that the input has 46+ bytes per element
-	if n > cap(m.ProducerEntries) || m.ProducerEntries == nil {
-		m.ProducerEntries = make([]ProducerSnapshotProducerEntry, n)
-	}
-	m.ProducerEntries = m.ProducerEntries[:n]
+	i = codec.Array(d, b, i, codec.Classic, 46, &m.ProducerEntries, "ProducerEntries")
 	for j, list := 0, m.ProducerEntries; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 46 {
 			return d.InElement(d.ShortRun(b, i, "ProducerId:8 Epoch:2 LastSequence:4 LastOffset:8 OffsetDelta:4 Timestamp:8 CoordinatorEpoch:4 CurrentTxnFirstOffset:8"), "ProducerEntries", j)
 		}
-		p := b[i : i+46]
-		elem.ProducerId = int64(binary.BigEndian.Uint64(p))
-		elem.Epoch = int16(binary.BigEndian.Uint16(p[8:]))
-		elem.LastSequence = int32(binary.BigEndian.Uint32(p[10:]))
-		elem.LastOffset = int64(binary.BigEndian.Uint64(p[14:]))
-		elem.OffsetDelta = int32(binary.BigEndian.Uint32(p[22:]))
-		elem.Timestamp = int64(binary.BigEndian.Uint64(p[26:]))
-		elem.CoordinatorEpoch = int32(binary.BigEndian.Uint32(p[34:]))
-		elem.CurrentTxnFirstOffset = int64(binary.BigEndian.Uint64(p[38:]))
+		p := codec.RunAt(b, i, 46)
+		elem.ProducerId = p.Int64(0)
+		elem.Epoch = p.Int16(8)
+		elem.LastSequence = p.Int32(10)
+		elem.LastOffset = p.Int64(14)
+		elem.OffsetDelta = p.Int32(22)
+		elem.Timestamp = p.Int64(26)
+		elem.CoordinatorEpoch = p.Int32(34)
+		elem.CurrentTxnFirstOffset = p.Int64(38)
 		i += 46
 	}
 

@@ -3,8 +3,6 @@
 package storage
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -175,16 +173,22 @@ func (m *RemoteLogSegmentMetadataRecord) EncodeBuffers(v *kwire.Vector, version 
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *RemoteLogSegmentMetadataRecord) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RemoteLogSegmentMetadataRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *RemoteLogSegmentMetadataRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&remoteLogSegmentMetadataRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = RemoteLogSegmentMetadataRecord{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &remoteLogSegmentMetadataRecordInfo, version)
 }
@@ -230,12 +234,12 @@ func (m *RemoteLogSegmentMetadataRecord) encode(e *codec.Encoder, b []byte, vers
 	b = e.InField(m.RemoteLogSegmentId.encode(e, b, version), "RemoteLogSegmentId")
 
 	b = codec.Extend(b, 36)
-	p := b[len(b)-36:]
-	binary.BigEndian.PutUint64(p, uint64(m.StartOffset))
-	binary.BigEndian.PutUint64(p[8:], uint64(m.EndOffset))
-	binary.BigEndian.PutUint32(p[16:], uint32(m.BrokerId))
-	binary.BigEndian.PutUint64(p[20:], uint64(m.MaxTimestampMs))
-	binary.BigEndian.PutUint64(p[28:], uint64(m.EventTimestampMs))
+	p := codec.LastRun(b, 36)
+	p.PutInt64(0, m.StartOffset)
+	p.PutInt64(8, m.EndOffset)
+	p.PutInt32(16, m.BrokerId)
+	p.PutInt64(20, m.MaxTimestampMs)
+	p.PutInt64(28, m.EventTimestampMs)
 
 	b = codec.AppendCompactLen(b, len(m.SegmentLeaderEpochs))
 	if e.Failed() {
@@ -244,9 +248,9 @@ func (m *RemoteLogSegmentMetadataRecord) encode(e *codec.Encoder, b []byte, vers
 	for j, list := 0, m.SegmentLeaderEpochs; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 12)
-		p := b[len(b)-12:]
-		binary.BigEndian.PutUint32(p, uint32(elem.LeaderEpoch))
-		binary.BigEndian.PutUint64(p[4:], uint64(elem.Offset))
+		p := codec.LastRun(b, 12)
+		p.PutInt32(0, elem.LeaderEpoch)
+		p.PutInt64(4, elem.Offset)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -255,10 +259,9 @@ func (m *RemoteLogSegmentMetadataRecord) encode(e *codec.Encoder, b []byte, vers
 		}
 	}
 
-	b = binary.BigEndian.AppendUint32(b, uint32(m.SegmentSizeInBytes))
-	b = codec.AppendCompactLen(b, codec.NullableLen(m.CustomMetadata))
-	b = e.Content(b, m.CustomMetadata)
-	b = append(b, byte(m.RemoteLogSegmentState))
+	b = codec.AppendInt32(b, m.SegmentSizeInBytes)
+	b = e.CompactBytes(b, codec.Compact|codec.Nullable, m.CustomMetadata)
+	b = codec.AppendInt8(b, m.RemoteLogSegmentState)
 
 	if m.TxnIndexEmpty || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
@@ -277,14 +280,14 @@ func (m *RemoteLogSegmentMetadataRecord) encodeTags(e *codec.Encoder, b []byte, 
 	var start int
 	if m.TxnIndexEmpty {
 		b, start = e.BeginTag(b, 0)
-		b = append(b, codec.BoolByte(m.TxnIndexEmpty))
+		b = codec.AppendBool(b, m.TxnIndexEmpty)
 		b = e.EndTag(b, start)
 	}
 	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *RemoteLogSegmentMetadataRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.InField(m.RemoteLogSegmentId.decode(d, b, i, version), "RemoteLogSegmentId")
@@ -294,22 +297,18 @@ func (m *RemoteLogSegmentMetadataRecord) decode(d *codec.Decoder, b []byte, i in
 	m.MaxTimestampMs, i = d.Int64(b, i, "MaxTimestampMs")
 	m.EventTimestampMs, i = d.Int64(b, i, "EventTimestampMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "SegmentLeaderEpochs") // checks that the input has 13+ bytes per element
-	if n > cap(m.SegmentLeaderEpochs) || m.SegmentLeaderEpochs == nil {
-		m.SegmentLeaderEpochs = make([]RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry, n)
-	}
-	m.SegmentLeaderEpochs = m.SegmentLeaderEpochs[:n]
+	i = codec.Array(d, b, i, codec.Compact, 13, &m.SegmentLeaderEpochs, "SegmentLeaderEpochs")
 	for j, list := 0, m.SegmentLeaderEpochs; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 12 {
 			return d.InElement(d.ShortRun(b, i, "LeaderEpoch:4 Offset:8"), "SegmentLeaderEpochs", j)
 		}
-		p := b[i : i+12]
-		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p))
-		elem.Offset = int64(binary.BigEndian.Uint64(p[4:]))
+		p := codec.RunAt(b, i, 12)
+		elem.LeaderEpoch = p.Int32(0)
+		elem.Offset = p.Int64(4)
 		i += 12
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "SegmentLeaderEpochs", j)
@@ -320,40 +319,32 @@ func (m *RemoteLogSegmentMetadataRecord) decode(d *codec.Decoder, b []byte, i in
 	i = d.CompactBytes(b, i, codec.Compact|codec.Nullable, &m.CustomMetadata, "CustomMetadata")
 	m.RemoteLogSegmentState, i = d.Int8(b, i, "RemoteLogSegmentState")
 
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.TxnIndexEmpty = false
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *RemoteLogSegmentMetadataRecord) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
-	var found [1]bool
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
-			found[0], i = true, t.Start
+			i = t.Start
 			m.TxnIndexEmpty, i = d.Bool(t.Bytes, i, "TxnIndexEmpty")
 			t.Done(i, "TxnIndexEmpty")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
 	}
-
-	if !found[0] {
-		m.TxnIndexEmpty = false
-	}
 	return t.End(d)
 }
 
 func (m *RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.InField(m.TopicIdPartition.encode(e, b, version), "TopicIdPartition")
-	b = append(b, m.Id[:]...)
+	b = codec.AppendUUID(b, m.Id)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -367,9 +358,9 @@ func (m *RemoteLogSegmentMetadataRecordTopicIdPartitionEntry) encode(e *codec.En
 	b = e.String(b, codec.Compact, m.Name, "Name")
 
 	b = codec.Extend(b, 20)
-	p := b[len(b)-20:]
-	copy(p, m.Id[:])
-	binary.BigEndian.PutUint32(p[16:], uint32(m.Partition))
+	p := codec.LastRun(b, 20)
+	p.PutUUID(0, m.Id)
+	p.PutInt32(16, m.Partition)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }

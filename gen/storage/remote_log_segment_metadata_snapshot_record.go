@@ -3,8 +3,6 @@
 package storage
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -145,16 +143,22 @@ func (m *RemoteLogSegmentMetadataSnapshotRecord) EncodeBuffers(v *kwire.Vector, 
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *RemoteLogSegmentMetadataSnapshotRecord) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RemoteLogSegmentMetadataSnapshotRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *RemoteLogSegmentMetadataSnapshotRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&remoteLogSegmentMetadataSnapshotRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = RemoteLogSegmentMetadataSnapshotRecord{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &remoteLogSegmentMetadataSnapshotRecordInfo, version)
 }
@@ -174,21 +178,21 @@ func (m *RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry) SetDefau
 // encode appends m to b, and records the first error in e.
 func (m *RemoteLogSegmentMetadataSnapshotRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 52)
-	p := b[len(b)-52:]
-	copy(p, m.SegmentId[:])
-	binary.BigEndian.PutUint64(p[16:], uint64(m.StartOffset))
-	binary.BigEndian.PutUint64(p[24:], uint64(m.EndOffset))
-	binary.BigEndian.PutUint32(p[32:], uint32(m.BrokerId))
-	binary.BigEndian.PutUint64(p[36:], uint64(m.MaxTimestampMs))
-	binary.BigEndian.PutUint64(p[44:], uint64(m.EventTimestampMs))
+	p := codec.LastRun(b, 52)
+	p.PutUUID(0, m.SegmentId)
+	p.PutInt64(16, m.StartOffset)
+	p.PutInt64(24, m.EndOffset)
+	p.PutInt32(32, m.BrokerId)
+	p.PutInt64(36, m.MaxTimestampMs)
+	p.PutInt64(44, m.EventTimestampMs)
 
 	b = codec.AppendCompactLen(b, len(m.SegmentLeaderEpochs))
 	for j, list := 0, m.SegmentLeaderEpochs; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 12)
-		p := b[len(b)-12:]
-		binary.BigEndian.PutUint32(p, uint32(elem.LeaderEpoch))
-		binary.BigEndian.PutUint64(p[4:], uint64(elem.Offset))
+		p := codec.LastRun(b, 12)
+		p.PutInt32(0, elem.LeaderEpoch)
+		p.PutInt64(4, elem.Offset)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -197,10 +201,9 @@ func (m *RemoteLogSegmentMetadataSnapshotRecord) encode(e *codec.Encoder, b []by
 		}
 	}
 
-	b = binary.BigEndian.AppendUint32(b, uint32(m.SegmentSizeInBytes))
-	b = codec.AppendCompactLen(b, codec.NullableLen(m.CustomMetadata))
-	b = e.Content(b, m.CustomMetadata)
-	b = append(b, byte(m.RemoteLogSegmentState))
+	b = codec.AppendInt32(b, m.SegmentSizeInBytes)
+	b = e.CompactBytes(b, codec.Compact|codec.Nullable, m.CustomMetadata)
+	b = codec.AppendInt8(b, m.RemoteLogSegmentState)
 
 	if m.TxnIndexEmpty || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
@@ -219,14 +222,14 @@ func (m *RemoteLogSegmentMetadataSnapshotRecord) encodeTags(e *codec.Encoder, b 
 	var start int
 	if m.TxnIndexEmpty {
 		b, start = e.BeginTag(b, 0)
-		b = append(b, codec.BoolByte(m.TxnIndexEmpty))
+		b = codec.AppendBool(b, m.TxnIndexEmpty)
 		b = e.EndTag(b, start)
 	}
 	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *RemoteLogSegmentMetadataSnapshotRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	m.SegmentId, i = d.UUID(b, i, "SegmentId")
@@ -236,22 +239,18 @@ func (m *RemoteLogSegmentMetadataSnapshotRecord) decode(d *codec.Decoder, b []by
 	m.MaxTimestampMs, i = d.Int64(b, i, "MaxTimestampMs")
 	m.EventTimestampMs, i = d.Int64(b, i, "EventTimestampMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 13, "SegmentLeaderEpochs") // checks that the input has 13+ bytes per element
-	if n > cap(m.SegmentLeaderEpochs) || m.SegmentLeaderEpochs == nil {
-		m.SegmentLeaderEpochs = make([]RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry, n)
-	}
-	m.SegmentLeaderEpochs = m.SegmentLeaderEpochs[:n]
+	i = codec.Array(d, b, i, codec.Compact, 13, &m.SegmentLeaderEpochs, "SegmentLeaderEpochs")
 	for j, list := 0, m.SegmentLeaderEpochs; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 12 {
 			return d.InElement(d.ShortRun(b, i, "LeaderEpoch:4 Offset:8"), "SegmentLeaderEpochs", j)
 		}
-		p := b[i : i+12]
-		elem.LeaderEpoch = int32(binary.BigEndian.Uint32(p))
-		elem.Offset = int64(binary.BigEndian.Uint64(p[4:]))
+		p := codec.RunAt(b, i, 12)
+		elem.LeaderEpoch = p.Int32(0)
+		elem.Offset = p.Int64(4)
 		i += 12
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "SegmentLeaderEpochs", j)
@@ -262,33 +261,25 @@ func (m *RemoteLogSegmentMetadataSnapshotRecord) decode(d *codec.Decoder, b []by
 	i = d.CompactBytes(b, i, codec.Compact|codec.Nullable, &m.CustomMetadata, "CustomMetadata")
 	m.RemoteLogSegmentState, i = d.Int8(b, i, "RemoteLogSegmentState")
 
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.TxnIndexEmpty = false
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *RemoteLogSegmentMetadataSnapshotRecord) decodeTags(d *codec.Decoder, b []byte, i int, version int16) int {
-	var found [1]bool
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
-			found[0], i = true, t.Start
+			i = t.Start
 			m.TxnIndexEmpty, i = d.Bool(t.Bytes, i, "TxnIndexEmpty")
 			t.Done(i, "TxnIndexEmpty")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
-	}
-
-	if !found[0] {
-		m.TxnIndexEmpty = false
 	}
 	return t.End(d)
 }

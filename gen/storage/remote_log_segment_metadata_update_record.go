@@ -3,8 +3,6 @@
 package storage
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -137,16 +135,22 @@ func (m *RemoteLogSegmentMetadataUpdateRecord) EncodeBuffers(v *kwire.Vector, ve
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *RemoteLogSegmentMetadataUpdateRecord) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RemoteLogSegmentMetadataUpdateRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *RemoteLogSegmentMetadataUpdateRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&remoteLogSegmentMetadataUpdateRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = RemoteLogSegmentMetadataUpdateRecord{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &remoteLogSegmentMetadataUpdateRecordInfo, version)
 }
@@ -180,17 +184,16 @@ func (m *RemoteLogSegmentMetadataUpdateRecord) encode(e *codec.Encoder, b []byte
 	b = e.InField(m.RemoteLogSegmentId.encode(e, b, version), "RemoteLogSegmentId")
 
 	b = codec.Extend(b, 12)
-	p := b[len(b)-12:]
-	binary.BigEndian.PutUint32(p, uint32(m.BrokerId))
-	binary.BigEndian.PutUint64(p[4:], uint64(m.EventTimestampMs))
+	p := codec.LastRun(b, 12)
+	p.PutInt32(0, m.BrokerId)
+	p.PutInt64(4, m.EventTimestampMs)
 
-	b = codec.AppendCompactLen(b, codec.NullableLen(m.CustomMetadata))
-	b = e.Content(b, m.CustomMetadata)
-	b = append(b, byte(m.RemoteLogSegmentState))
+	b = e.CompactBytes(b, codec.Compact|codec.Nullable, m.CustomMetadata)
+	b = codec.AppendInt8(b, m.RemoteLogSegmentState)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *RemoteLogSegmentMetadataUpdateRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.InField(m.RemoteLogSegmentId.decode(d, b, i, version), "RemoteLogSegmentId")
@@ -203,7 +206,7 @@ func (m *RemoteLogSegmentMetadataUpdateRecord) decode(d *codec.Decoder, b []byte
 
 func (m *RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.InField(m.TopicIdPartition.encode(e, b, version), "TopicIdPartition")
-	b = append(b, m.Id[:]...)
+	b = codec.AppendUUID(b, m.Id)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -217,9 +220,9 @@ func (m *RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry) encode(e *co
 	b = e.String(b, codec.Compact, m.Name, "Name")
 
 	b = codec.Extend(b, 20)
-	p := b[len(b)-20:]
-	copy(p, m.Id[:])
-	binary.BigEndian.PutUint32(p[16:], uint32(m.Partition))
+	p := codec.LastRun(b, 20)
+	p.PutUUID(0, m.Id)
+	p.PutInt32(16, m.Partition)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }

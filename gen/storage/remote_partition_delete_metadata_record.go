@@ -3,8 +3,6 @@
 package storage
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -101,17 +99,23 @@ func (m *RemotePartitionDeleteMetadataRecord) EncodedSize(version int16) (int, e
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *RemotePartitionDeleteMetadataRecord) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RemotePartitionDeleteMetadataRecord) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *RemotePartitionDeleteMetadataRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&remotePartitionDeleteMetadataRecordInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = RemotePartitionDeleteMetadataRecord{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &remotePartitionDeleteMetadataRecordInfo, version)
 }
@@ -133,15 +137,15 @@ func (m *RemotePartitionDeleteMetadataRecord) encode(e *codec.Encoder, b []byte,
 	b = e.InField(m.TopicIdPartition.encode(e, b, version), "TopicIdPartition")
 
 	b = codec.Extend(b, 13)
-	p := b[len(b)-13:]
-	binary.BigEndian.PutUint32(p, uint32(m.BrokerId))
-	binary.BigEndian.PutUint64(p[4:], uint64(m.EventTimestampMs))
-	p[12] = byte(m.RemotePartitionDeleteState)
+	p := codec.LastRun(b, 13)
+	p.PutInt32(0, m.BrokerId)
+	p.PutInt64(4, m.EventTimestampMs)
+	p.PutInt8(12, m.RemotePartitionDeleteState)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *RemotePartitionDeleteMetadataRecord) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	i = d.InField(m.TopicIdPartition.decode(d, b, i, version), "TopicIdPartition")
@@ -155,9 +159,9 @@ func (m *RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry) encode(e *cod
 	b = e.String(b, codec.Compact, m.Name, "Name")
 
 	b = codec.Extend(b, 20)
-	p := b[len(b)-20:]
-	copy(p, m.Id[:])
-	binary.BigEndian.PutUint32(p[16:], uint32(m.Partition))
+	p := codec.LastRun(b, 20)
+	p.PutUUID(0, m.Id)
+	p.PutInt32(16, m.Partition)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }

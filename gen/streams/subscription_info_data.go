@@ -3,8 +3,6 @@
 package streams
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -264,20 +262,23 @@ func (m *SubscriptionInfoData) EncodeBuffers(v *kwire.Vector, version int16) ([]
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *SubscriptionInfoData) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *SubscriptionInfoData) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *SubscriptionInfoData) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 11 {
 		return codec.Unsupported(&subscriptionInfoDataInfo, version, m == nil)
 	}
-	if len(m.ClientTags) > 0 {
-		m.dropInput()
-	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	var slabs subscriptionInfoDataSlabs
+	*m = SubscriptionInfoData{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &subscriptionInfoDataInfo, version)
 }
@@ -330,18 +331,18 @@ func (m *SubscriptionInfoDataClientTag) SetDefaults() { *m = SubscriptionInfoDat
 // subscriptionInfoDataSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type subscriptionInfoDataSlabs struct {
-	subscriptionInfoDataPartitionToOffsetSumList codec.Slab[SubscriptionInfoDataPartitionToOffsetSum]
+	PartitionToOffsetSum codec.Slab[SubscriptionInfoDataPartitionToOffsetSum]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *SubscriptionInfoData) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.Version))
+	b = codec.AppendInt32(b, m.Version)
 	if version >= 3 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.LatestSupportedVersion))
+		b = codec.AppendInt32(b, m.LatestSupportedVersion)
 	} else if m.LatestSupportedVersion != -1 {
 		return e.NotInVersionWithDefault("latestSupportedVersion", "-1")
 	}
-	b = append(b, m.ProcessId[:]...)
+	b = codec.AppendUUID(b, m.ProcessId)
 
 	if version <= 6 {
 		b = codec.AppendClassicLen(b, len(m.PrevTasks))
@@ -385,12 +386,12 @@ func (m *SubscriptionInfoData) encode(e *codec.Encoder, b []byte, version int16)
 	}
 
 	if version >= 8 {
-		b = append(b, byte(m.UniqueField))
+		b = codec.AppendInt8(b, m.UniqueField)
 	} else if m.UniqueField != 0 {
 		return e.NotInVersion("uniqueField")
 	}
 	if version >= 9 {
-		b = binary.BigEndian.AppendUint32(b, uint32(m.ErrorCode))
+		b = codec.AppendInt32(b, m.ErrorCode)
 	} else if m.ErrorCode != 0 {
 		return e.NotInVersion("errorCode")
 	}
@@ -411,10 +412,9 @@ func (m *SubscriptionInfoData) encode(e *codec.Encoder, b []byte, version int16)
 	return b
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *SubscriptionInfoData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *subscriptionInfoDataSlabs) int {
-	var n int
 	m.Version, i = d.Int32(b, i, "version")
 	if version >= 3 {
 		m.LatestSupportedVersion, i = d.Int32(b, i, "latestSupportedVersion")
@@ -424,73 +424,44 @@ func (m *SubscriptionInfoData) decode(d *codec.Decoder, b []byte, i int, version
 	m.ProcessId, i = d.UUID(b, i, "processId")
 
 	if version <= 6 {
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 8, "prevTasks") // checks that the input has 8+ bytes per element
-		if n > cap(m.PrevTasks) || m.PrevTasks == nil {
-			m.PrevTasks = make([]SubscriptionInfoDataTaskId, n)
-		}
-		m.PrevTasks = m.PrevTasks[:n]
+		i = codec.Array(d, b, i, codec.Classic, 8, &m.PrevTasks, "prevTasks")
 		for j := range m.PrevTasks {
 			if i = m.PrevTasks[j].decode(d, b, i, version); i < 0 {
 				return d.InElement(i, "prevTasks", j)
 			}
 		}
 
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 8, "standbyTasks") // checks that the input has 8+ bytes per element
-		if n > cap(m.StandbyTasks) || m.StandbyTasks == nil {
-			m.StandbyTasks = make([]SubscriptionInfoDataTaskId, n)
-		}
-		m.StandbyTasks = m.StandbyTasks[:n]
+		i = codec.Array(d, b, i, codec.Classic, 8, &m.StandbyTasks, "standbyTasks")
 		for j := range m.StandbyTasks {
 			if i = m.StandbyTasks[j].decode(d, b, i, version); i < 0 {
 				return d.InElement(i, "standbyTasks", j)
 			}
 		}
-	} else {
-		m.PrevTasks = nil
-		m.StandbyTasks = nil
 	}
 
 	if version >= 2 {
 		i = d.ClassicBytes(b, i, codec.Classic, &m.UserEndPoint, "userEndPoint")
-	} else {
-		m.UserEndPoint = nil
 	}
 
 	if version >= 7 {
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 4, "taskOffsetSums") // checks that the input has 4+ bytes per element
-		d.ExpectTopics(n)
-		if n > cap(m.TaskOffsetSums) || m.TaskOffsetSums == nil {
-			m.TaskOffsetSums = codec.MakeOuter[SubscriptionInfoDataTaskOffsetSum](n, &slabs.subscriptionInfoDataPartitionToOffsetSumList)
-		} else if n > len(m.TaskOffsetSums) {
-			clear(m.TaskOffsetSums[len(m.TaskOffsetSums):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.TaskOffsetSums = m.TaskOffsetSums[:n]
+		i = codec.OuterArray(d, b, i, codec.Classic, 4, &m.TaskOffsetSums, &slabs.PartitionToOffsetSum, "taskOffsetSums")
+		d.ExpectTopics(len(m.TaskOffsetSums))
 		for j := range m.TaskOffsetSums {
 			if i = m.TaskOffsetSums[j].decode(d, b, i, version, slabs, len(m.TaskOffsetSums)-j); i < 0 {
 				return d.InElement(i, "taskOffsetSums", j)
 			}
 		}
-	} else {
-		m.TaskOffsetSums = nil
 	}
 
 	if version >= 8 {
 		m.UniqueField, i = d.Int8(b, i, "uniqueField")
-	} else {
-		m.UniqueField = 0
 	}
 	if version >= 9 {
 		m.ErrorCode, i = d.Int32(b, i, "errorCode")
-	} else {
-		m.ErrorCode = 0
 	}
 
 	if version >= 11 {
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 8, "clientTags") // checks that the input has 8+ bytes per element
-		if n > cap(m.ClientTags) || m.ClientTags == nil {
-			m.ClientTags = make([]SubscriptionInfoDataClientTag, n)
-		}
-		m.ClientTags = m.ClientTags[:n]
+		i = codec.Array(d, b, i, codec.Classic, 8, &m.ClientTags, "clientTags")
 		for j, list := 0, m.ClientTags; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicBytes(b, i, codec.Classic, &elem.Key, "key")
@@ -499,25 +470,16 @@ func (m *SubscriptionInfoData) decode(d *codec.Decoder, b []byte, i int, version
 				return d.InElement(i, "clientTags", j)
 			}
 		}
-	} else {
-		m.ClientTags = nil
 	}
 
 	return i
 }
 
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *SubscriptionInfoData) dropInput() {
-	for j, list := 0, m.ClientTags; j < len(list); j++ {
-		list[j].dropInput()
-	}
-}
-
 func (m *SubscriptionInfoDataTaskId) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 8)
-	p := b[len(b)-8:]
-	binary.BigEndian.PutUint32(p, uint32(m.TopicGroupId))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.Partition))
+	p := codec.LastRun(b, 8)
+	p.PutInt32(0, m.TopicGroupId)
+	p.PutInt32(4, m.Partition)
 
 	return b
 }
@@ -526,22 +488,22 @@ func (m *SubscriptionInfoDataTaskId) decode(d *codec.Decoder, b []byte, i int, v
 	if len(b)-i < 8 {
 		return d.ShortRun(b, i, "topicGroupId:4 partition:4")
 	}
-	p := b[i : i+8]
-	m.TopicGroupId = int32(binary.BigEndian.Uint32(p))
-	m.Partition = int32(binary.BigEndian.Uint32(p[4:]))
+	p := codec.RunAt(b, i, 8)
+	m.TopicGroupId = p.Int32(0)
+	m.Partition = p.Int32(4)
 	i += 8
 
 	return i
 }
 
 func (m *SubscriptionInfoDataTaskOffsetSum) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.TopicGroupId))
+	b = codec.AppendInt32(b, m.TopicGroupId)
 
 	if version >= 10 {
 		b = codec.Extend(b, 12)
-		p := b[len(b)-12:]
-		binary.BigEndian.PutUint32(p, uint32(m.Partition))
-		binary.BigEndian.PutUint64(p[4:], uint64(m.OffsetSum))
+		p := codec.LastRun(b, 12)
+		p.PutInt32(0, m.Partition)
+		p.PutInt64(4, m.OffsetSum)
 
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.NamedTopology), "namedTopology"), m.NamedTopology)
 		if len(m.PartitionToOffsetSum) != 0 {
@@ -565,9 +527,9 @@ func (m *SubscriptionInfoDataTaskOffsetSum) encode(e *codec.Encoder, b []byte, v
 		for j, list := 0, m.PartitionToOffsetSum; j < len(list); j++ {
 			elem := &list[j]
 			b = codec.Extend(b, 12)
-			p := b[len(b)-12:]
-			binary.BigEndian.PutUint32(p, uint32(elem.Partition))
-			binary.BigEndian.PutUint64(p[4:], uint64(elem.OffsetSum))
+			p := codec.LastRun(b, 12)
+			p.PutInt32(0, elem.Partition)
+			p.PutInt64(4, elem.OffsetSum)
 		}
 	}
 
@@ -575,51 +537,37 @@ func (m *SubscriptionInfoDataTaskOffsetSum) encode(e *codec.Encoder, b []byte, v
 }
 
 func (m *SubscriptionInfoDataTaskOffsetSum) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *subscriptionInfoDataSlabs, remaining int) int {
-	var n int
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "topicGroupId:4")
 	}
-	m.TopicGroupId = int32(binary.BigEndian.Uint32(b[i:]))
+	m.TopicGroupId = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	if version >= 10 {
 		if len(b)-i < 12 {
 			return d.ShortRun(b, i, "partition:4 offsetSum:8")
 		}
-		p := b[i : i+12]
-		m.Partition = int32(binary.BigEndian.Uint32(p))
-		m.OffsetSum = int64(binary.BigEndian.Uint64(p[4:]))
+		p := codec.RunAt(b, i, 12)
+		m.Partition = p.Int32(0)
+		m.OffsetSum = p.Int64(4)
 		i += 12
 
 		i = d.ClassicNullString(b, i, &m.NamedTopology, "namedTopology")
-		m.PartitionToOffsetSum = nil
 	} else {
-		m.Partition = 0
-		m.OffsetSum = 0
 		m.NamedTopology = kwire.StringOf("")
 
-		n, i = d.ClassicArrayLen(b, i, codec.Classic, 12, "partitionToOffsetSum") // checks that the input has 12+ bytes per element
-		if n > cap(m.PartitionToOffsetSum) || m.PartitionToOffsetSum == nil {
-			m.PartitionToOffsetSum = slabs.subscriptionInfoDataPartitionToOffsetSumList.Make(n, remaining, (len(b)-i)/12)
-		}
-		m.PartitionToOffsetSum = m.PartitionToOffsetSum[:n]
+		i = codec.InnerArray(d, b, i, codec.Classic, 12, &m.PartitionToOffsetSum, &slabs.PartitionToOffsetSum, remaining, "partitionToOffsetSum")
 		for j, list := 0, m.PartitionToOffsetSum; j < len(list); j++ {
 			elem := &list[j]
 			if len(b)-i < 12 {
 				return d.InElement(d.ShortRun(b, i, "partition:4 offsetSum:8"), "partitionToOffsetSum", j)
 			}
-			p := b[i : i+12]
-			elem.Partition = int32(binary.BigEndian.Uint32(p))
-			elem.OffsetSum = int64(binary.BigEndian.Uint64(p[4:]))
+			p := codec.RunAt(b, i, 12)
+			elem.Partition = p.Int32(0)
+			elem.OffsetSum = p.Int64(4)
 			i += 12
 		}
 	}
 
 	return i
-}
-
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *SubscriptionInfoDataClientTag) dropInput() {
-	m.Key = nil
-	m.Value = nil
 }

@@ -3,8 +3,6 @@
 package transactioncoordinator
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -159,18 +157,24 @@ func (m *TransactionLogValue) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *TransactionLogValue) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *TransactionLogValue) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *TransactionLogValue) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&transactionLogValueInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs transactionLogValueSlabs
+	*m = TransactionLogValue{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &transactionLogValueInfo, version)
 }
@@ -196,11 +200,11 @@ type transactionLogValueSlabs struct {
 func (m *TransactionLogValue) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version == 0 { // not flexible
 		b = codec.Extend(b, 15)
-		p := b[len(b)-15:]
-		binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
-		binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
-		binary.BigEndian.PutUint32(p[10:], uint32(m.TransactionTimeoutMs))
-		p[14] = byte(m.TransactionStatus)
+		p := codec.LastRun(b, 15)
+		p.PutInt64(0, m.ProducerId)
+		p.PutInt16(8, m.ProducerEpoch)
+		p.PutInt32(10, m.TransactionTimeoutMs)
+		p.PutInt8(14, m.TransactionStatus)
 
 		if m.PreviousProducerId != -1 {
 			return e.NotInVersionWithDefault("PreviousProducerId", "-1")
@@ -226,9 +230,9 @@ func (m *TransactionLogValue) encode(e *codec.Encoder, b []byte, version int16) 
 		}
 
 		b = codec.Extend(b, 16)
-		p = b[len(b)-16:]
-		binary.BigEndian.PutUint64(p, uint64(m.TransactionLastUpdateTimestampMs))
-		binary.BigEndian.PutUint64(p[8:], uint64(m.TransactionStartTimestampMs))
+		p = codec.LastRun(b, 16)
+		p.PutInt64(0, m.TransactionLastUpdateTimestampMs)
+		p.PutInt64(8, m.TransactionStartTimestampMs)
 
 		if m.ClientTransactionVersion != 0 {
 			return e.NotInVersion("ClientTransactionVersion")
@@ -241,11 +245,11 @@ func (m *TransactionLogValue) encode(e *codec.Encoder, b []byte, version int16) 
 
 	// From here on, the version is flexible.
 	b = codec.Extend(b, 15)
-	p := b[len(b)-15:]
-	binary.BigEndian.PutUint64(p, uint64(m.ProducerId))
-	binary.BigEndian.PutUint16(p[8:], uint16(m.ProducerEpoch))
-	binary.BigEndian.PutUint32(p[10:], uint32(m.TransactionTimeoutMs))
-	p[14] = byte(m.TransactionStatus)
+	p := codec.LastRun(b, 15)
+	p.PutInt64(0, m.ProducerId)
+	p.PutInt16(8, m.ProducerEpoch)
+	p.PutInt32(10, m.TransactionTimeoutMs)
+	p.PutInt8(14, m.TransactionStatus)
 
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.TransactionPartitions))
 	for j, list := 0, m.TransactionPartitions; j < len(list); j++ {
@@ -259,9 +263,9 @@ func (m *TransactionLogValue) encode(e *codec.Encoder, b []byte, version int16) 
 	}
 
 	b = codec.Extend(b, 16)
-	p = b[len(b)-16:]
-	binary.BigEndian.PutUint64(p, uint64(m.TransactionLastUpdateTimestampMs))
-	binary.BigEndian.PutUint64(p[8:], uint64(m.TransactionStartTimestampMs))
+	p = codec.LastRun(b, 16)
+	p.PutInt64(0, m.TransactionLastUpdateTimestampMs)
+	p.PutInt64(8, m.TransactionStartTimestampMs)
 
 	if m.PreviousProducerId != -1 || m.NextProducerId != -1 || m.NextProducerEpoch != -1 || m.ClientTransactionVersion != 0 || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
@@ -289,29 +293,29 @@ func (m *TransactionLogValue) encodeTags(e *codec.Encoder, b []byte, version int
 	var start int
 	if m.PreviousProducerId != -1 {
 		b, start = e.BeginTag(b, 0)
-		b = binary.BigEndian.AppendUint64(b, uint64(m.PreviousProducerId))
+		b = codec.AppendInt64(b, m.PreviousProducerId)
 		b = e.EndTag(b, start)
 	}
 	if m.NextProducerId != -1 {
 		b, start = e.BeginTag(b, 1)
-		b = binary.BigEndian.AppendUint64(b, uint64(m.NextProducerId))
+		b = codec.AppendInt64(b, m.NextProducerId)
 		b = e.EndTag(b, start)
 	}
 	if m.ClientTransactionVersion != 0 {
 		b, start = e.BeginTag(b, 2)
-		b = binary.BigEndian.AppendUint16(b, uint16(m.ClientTransactionVersion))
+		b = codec.AppendInt16(b, m.ClientTransactionVersion)
 		b = e.EndTag(b, start)
 	}
 	if m.NextProducerEpoch != -1 {
 		b, start = e.BeginTag(b, 3)
-		b = binary.BigEndian.AppendUint16(b, uint16(m.NextProducerEpoch))
+		b = codec.AppendInt16(b, m.NextProducerEpoch)
 		b = e.EndTag(b, start)
 	}
 	// Unknown tags come last, and must be 4 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 4)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *TransactionLogValue) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *transactionLogValueSlabs) int {
 	form := codec.FormOf(version >= 1)
@@ -325,24 +329,13 @@ func (m *TransactionLogValue) decode(d *codec.Decoder, b []byte, i int, version 
 		m.NextProducerEpoch = -1
 	}
 
-	n, i := d.ArrayLen(b, i, form|codec.Nullable, 3, "TransactionPartitions") // checks that the input has 3+ bytes per element
-	d.ExpectTopics(n)
-	if n < 0 {
-		m.TransactionPartitions = nil
-	} else {
-		if n > cap(m.TransactionPartitions) || m.TransactionPartitions == nil {
-			m.TransactionPartitions = make([]TransactionLogValuePartitionsSchema, n)
-		} else if n > len(m.TransactionPartitions) {
-			clear(m.TransactionPartitions[len(m.TransactionPartitions):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.TransactionPartitions = m.TransactionPartitions[:n]
-	}
+	i = codec.Array(d, b, i, form|codec.Nullable, 3, &m.TransactionPartitions, "TransactionPartitions")
+	d.ExpectTopics(len(m.TransactionPartitions))
 	if version == 0 { // not flexible
 		for j, list := 0, m.TransactionPartitions; j < len(list); j++ {
 			elem := &list[j]
 			i = d.ClassicString(b, i, &elem.Topic, "Topic")
 			i = d.ClassicInt32s(b, i, &elem.PartitionIds, &slabs.int32s, len(m.TransactionPartitions)-j, "PartitionIds")
-			codec.DropTags(&elem.UnknownTags)
 			if i < 0 {
 				return d.InElement(i, "TransactionPartitions", j)
 			}
@@ -352,7 +345,7 @@ func (m *TransactionLogValue) decode(d *codec.Decoder, b []byte, i int, version 
 			elem := &list[j]
 			i = d.CompactString(b, i, &elem.Topic, "Topic")
 			i = d.CompactInt32s(b, i, &elem.PartitionIds, &slabs.int32s, len(m.TransactionPartitions)-j, "PartitionIds")
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "TransactionPartitions", j)
@@ -362,65 +355,44 @@ func (m *TransactionLogValue) decode(d *codec.Decoder, b []byte, i int, version 
 
 	m.TransactionLastUpdateTimestampMs, i = d.Int64(b, i, "TransactionLastUpdateTimestampMs")
 	m.TransactionStartTimestampMs, i = d.Int64(b, i, "TransactionStartTimestampMs")
-	if version == 0 {
-		m.ClientTransactionVersion = 0
-	}
 
 	if version == 0 {
-		m.UnknownTags = kwire.Tags{}
 		return i
 	}
-	if codec.NoTags(b, i) && m.UnknownTags.IsEmpty() {
-		m.PreviousProducerId = -1
-		m.NextProducerId = -1
-		m.ClientTransactionVersion = 0
-		m.NextProducerEpoch = -1
+	m.PreviousProducerId = -1
+	m.NextProducerId = -1
+	m.NextProducerEpoch = -1
+	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}
 	return m.decodeTags(d, b, i, version, slabs)
 }
 
-// decodeTags reads the tagged fields, and sets missing ones to their defaults.
+// decodeTags reads the tagged fields.
 func (m *TransactionLogValue) decodeTags(d *codec.Decoder, b []byte, i int, version int16, slabs *transactionLogValueSlabs) int {
-	var found [4]bool
-	m.UnknownTags = kwire.Tags{}
-
 	var t codec.TagReader
 	t.Begin(d, b, i)
 	for t.Next() {
 		switch t.Number {
 		case 0:
-			found[0], i = true, t.Start
+			i = t.Start
 			m.PreviousProducerId, i = d.Int64(t.Bytes, i, "PreviousProducerId")
 			t.Done(i, "PreviousProducerId")
 		case 1:
-			found[1], i = true, t.Start
+			i = t.Start
 			m.NextProducerId, i = d.Int64(t.Bytes, i, "NextProducerId")
 			t.Done(i, "NextProducerId")
 		case 2:
-			found[2], i = true, t.Start
+			i = t.Start
 			m.ClientTransactionVersion, i = d.Int16(t.Bytes, i, "ClientTransactionVersion")
 			t.Done(i, "ClientTransactionVersion")
 		case 3:
-			found[3], i = true, t.Start
+			i = t.Start
 			m.NextProducerEpoch, i = d.Int16(t.Bytes, i, "NextProducerEpoch")
 			t.Done(i, "NextProducerEpoch")
 		default:
 			t.Keep(d, &m.UnknownTags)
 		}
-	}
-
-	if !found[0] {
-		m.PreviousProducerId = -1
-	}
-	if !found[1] {
-		m.NextProducerId = -1
-	}
-	if !found[2] {
-		m.ClientTransactionVersion = 0
-	}
-	if !found[3] {
-		m.NextProducerEpoch = -1
 	}
 	return t.End(d)
 }

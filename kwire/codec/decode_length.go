@@ -52,19 +52,32 @@ func (d *Decoder) nullLen(n, i, next int) (int, int, *kwire.Error) {
 	return -1, next, nil
 }
 
-// ArrayLen decodes the number of elements of an array. The parameter size is
-// the smallest encoded size of an element. If the rest of the input is too
-// short for all elements, this is an error. The result is -1 for null, which
-// the form must allow, and 0 if there is an error.
-func (d *Decoder) ArrayLen(b []byte, i int, form Form, size int, name string) (n, next int) {
-	n, next = quickCount(b, i, form)
-	if n >= 0 && int64(n)*int64(size) <= int64(len(b)-next) {
-		return n, next
-	}
-	if n == -1 && form&Nullable != 0 {
-		return n, next
-	}
-	return d.arrayLen(b, i, form, size, name)
+// count decodes the number of elements of an array. Every array that has elements starts here.
+//
+// The parameter size is the smallest encoded size of an element. If the rest of the input is too
+// short for all elements, this is an error, so nothing is allocated for them. The result is -1
+// after an error and for null, which the form must allow.
+func (d *Decoder) count(b []byte, i int, form Form, size int, name string) (n, next int) {
+	return inlineCount(func() (n, next int) {
+		n, next = quickCount(b, i, form)
+		if n >= 0 && int64(n)*int64(size) <= int64(len(b)-next) {
+			return n, next
+		}
+		if n == -1 && form&Nullable != 0 {
+			return n, next
+		}
+		return d.countSlow(b, i, form, size, name)
+	})
+}
+
+// inlineCount is [inline] for two results.
+func inlineCount(f func() (int, int)) (int, int) { return f() }
+
+// arrayLen is count as a call, for the generic functions that the compiler copies for each struct.
+//
+//go:noinline
+func (d *Decoder) arrayLen(b []byte, i int, form Form, size int, name string) (n, next int) {
+	return d.count(b, i, form, size, name)
 }
 
 // unread is what quickCount returns instead of a count. It differs from -1, which is null.
@@ -89,36 +102,10 @@ func classicCount(b []byte, i int) (n, next int) {
 	return unread, i
 }
 
-// CompactArrayLen is like ArrayLen for compact forms.
-func (d *Decoder) CompactArrayLen(b []byte, i int, form Form, size int, name string) (n, next int) {
-	if uint(i) < uint(len(b)) && b[i] < 0x80 {
-		n, next = int(b[i])-1, i+1
-		if (n >= 0 || form&Nullable != 0) && n*size <= len(b)-next {
-			return n, next
-		}
-	}
-	return d.arrayLen(b, i, form, size, name)
-}
-
-// ClassicArrayLen is like ArrayLen for classic forms.
-func (d *Decoder) ClassicArrayLen(b []byte, i int, form Form, size int, name string) (n, next int) {
-	if i >= 0 && len(b)-i >= 4 {
-		n, next = int(int32(binary.BigEndian.Uint32(b[i:]))), i+4
-		if n >= 0 && int64(n)*int64(size) <= int64(len(b)-next) {
-			return n, next
-		}
-		if n == -1 && form&Nullable != 0 {
-			return n, next
-		}
-	}
-	return d.arrayLen(b, i, form, size, name)
-}
-
-// arrayLen handles the cases that the exported methods do not:
-// long lengths, null and errors.
-func (d *Decoder) arrayLen(b []byte, i int, form Form, size int, name string) (n, next int) {
+// countSlow handles multibyte varints, negative lengths and errors.
+func (d *Decoder) countSlow(b []byte, i int, form Form, size int, name string) (n, next int) {
 	if i < 0 {
-		return 0, i
+		return -1, i
 	}
 
 	n, next, err := d.length(b, i, form)
@@ -131,7 +118,7 @@ func (d *Decoder) arrayLen(b []byte, i int, form Form, size int, name string) (n
 	default:
 		return n, next
 	}
-	return 0, d.fail(i, err, name)
+	return -1, d.fail(i, err, name)
 }
 
 // tooMany returns the error for an array with more elements than the rest of

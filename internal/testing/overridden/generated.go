@@ -5,8 +5,6 @@
 package overridden
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
@@ -14,7 +12,7 @@ import (
 
 // If this line does not compile, the version of kgen in go.mod does not support
 // this code. Regenerate the package, or require the kgen that generated it.
-const _ = codec.Generation5
+const _ = codec.Generation6
 
 // A Key is an API key, the number that identifies a type of request and its
 // response.
@@ -250,7 +248,7 @@ func SplitRequest(frame []byte) (header *RequestHeader, body []byte, err error) 
 // only the body is malformed, DecodeRequest returns the header along with the
 // error. [AppendRequestHeader] is the inverse.
 func DecodeRequest(frame []byte) (*RequestHeader, kwire.Message, error) {
-	return DecodeRequestWith(frame, 0)
+	return DecodeRequestIn(nil, frame, 0)
 }
 
 // DecodeResponse decodes a response into body. A frame does not contain the
@@ -314,6 +312,12 @@ func AppendRequestHeader(dst []byte, header *RequestHeader, body kwire.Message, 
 // DecodeRequestWith is like [DecodeRequest] but takes flags, which apply to the
 // header and the body.
 func DecodeRequestWith(frame []byte, flags kwire.DecodeFlags) (*RequestHeader, kwire.Message, error) {
+	return DecodeRequestIn(nil, frame, flags)
+}
+
+// DecodeRequestIn is like [DecodeRequestWith] but allocates the slices and nested structs
+// of the body in a [kwire.Arena]. The header remains valid after the arena is reset.
+func DecodeRequestIn(arena *kwire.Arena, frame []byte, flags kwire.DecodeFlags) (*RequestHeader, kwire.Message, error) {
 	key, version, err := kwire.PeekRequest(frame)
 	if err != nil {
 		return nil, nil, err
@@ -327,12 +331,18 @@ func DecodeRequestWith(frame []byte, flags kwire.DecodeFlags) (*RequestHeader, k
 	if err != nil {
 		return header, nil, codec.FrameError(frame, err)
 	}
-	return header, body, codec.FrameError(frame, body.DecodeWith(frame[n:], version, flags))
+	return header, body, codec.FrameError(frame, body.DecodeIn(arena, frame[n:], version, flags))
 }
 
 // DecodeResponseWith is like [DecodeResponse] but takes flags, which apply to
 // the header and the body.
 func DecodeResponseWith(frame []byte, body kwire.Message, version int16, flags kwire.DecodeFlags) (*ResponseHeader, error) {
+	return DecodeResponseIn(nil, frame, body, version, flags)
+}
+
+// DecodeResponseIn is like [DecodeResponseWith] but allocates the slices and nested structs
+// of the body in a [kwire.Arena]. The header remains valid after the arena is reset.
+func DecodeResponseIn(arena *kwire.Arena, frame []byte, body kwire.Message, version int16, flags kwire.DecodeFlags) (*ResponseHeader, error) {
 	if err := kwire.CheckKind(body, kwire.KindResponse); err != nil {
 		return nil, err
 	}
@@ -341,7 +351,7 @@ func DecodeResponseWith(frame []byte, body kwire.Message, version int16, flags k
 	if err != nil {
 		return nil, codec.FrameError(frame, err)
 	}
-	return header, codec.FrameError(frame, body.DecodeWith(frame[n:], version, flags))
+	return header, codec.FrameError(frame, body.DecodeIn(arena, frame[n:], version, flags))
 }
 
 // FindCoordinatorRequest is the request with API key 10, versions 0-6,
@@ -425,17 +435,23 @@ func (m *FindCoordinatorRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *FindCoordinatorRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *FindCoordinatorRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *FindCoordinatorRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&findCoordinatorRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = FindCoordinatorRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &findCoordinatorRequestInfo, version)
 }
@@ -445,7 +461,7 @@ func (m *FindCoordinatorRequest) encode(e *codec.Encoder, b []byte, version int1
 	if version <= 2 { // not flexible
 		b = append(e.ClassicStringLen(b, len(m.Key), "Key"), m.Key...)
 		if version >= 1 {
-			b = append(b, byte(m.KeyType))
+			b = codec.AppendInt8(b, m.KeyType)
 		} else if m.KeyType != 0 {
 			return e.NotInVersion("KeyType")
 		}
@@ -464,7 +480,7 @@ func (m *FindCoordinatorRequest) encode(e *codec.Encoder, b []byte, version int1
 	} else if m.Key != "" {
 		return e.NotInVersion("Key")
 	}
-	b = append(b, byte(m.KeyType))
+	b = codec.AppendInt8(b, m.KeyType)
 	if version >= 4 {
 		b = e.Strings(b, codec.Compact, m.CoordinatorKeys, "CoordinatorKeys")
 	} else if len(m.CoordinatorKeys) != 0 {
@@ -473,24 +489,18 @@ func (m *FindCoordinatorRequest) encode(e *codec.Encoder, b []byte, version int1
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *FindCoordinatorRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 3)
 	if version <= 3 {
 		i = d.String(b, i, form, &m.Key, "Key")
-	} else {
-		m.Key = ""
 	}
 	if version >= 1 {
 		m.KeyType, i = d.Int8(b, i, "KeyType")
-	} else {
-		m.KeyType = 0
 	}
 	if version >= 4 {
 		i = d.Strings(b, i, codec.Compact, &m.CoordinatorKeys, nil, 1, "CoordinatorKeys")
-	} else {
-		m.CoordinatorKeys = nil
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
@@ -615,17 +625,23 @@ func (m *FindCoordinatorResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *FindCoordinatorResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *FindCoordinatorResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *FindCoordinatorResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 6 {
 		return codec.Unsupported(&findCoordinatorResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = FindCoordinatorResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &findCoordinatorResponseInfo, version)
 }
@@ -649,15 +665,15 @@ func (m *FindCoordinatorResponseCoordinator) SetDefaults() {
 func (m *FindCoordinatorResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 2 { // not flexible
 		if version >= 1 {
-			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+			b = codec.AppendInt32(b, m.ThrottleTimeMs)
 		}
-		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendErrorCode(b, m.ErrorCode)
 		if version >= 1 {
 			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
 		}
-		b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
+		b = codec.AppendInt32(b, m.NodeId)
 		b = append(e.ClassicStringLen(b, len(m.Host), "Host"), m.Host...)
-		b = binary.BigEndian.AppendUint32(b, uint32(m.Port))
+		b = codec.AppendInt32(b, m.Port)
 		if len(m.Coordinators) != 0 {
 			return e.NotInVersion("Coordinators")
 		}
@@ -668,14 +684,14 @@ func (m *FindCoordinatorResponse) encode(e *codec.Encoder, b []byte, version int
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	if version <= 3 {
-		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendErrorCode(b, m.ErrorCode)
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
-		b = binary.BigEndian.AppendUint32(b, uint32(m.NodeId))
+		b = codec.AppendInt32(b, m.NodeId)
 		b = append(e.CompactStringLen(b, len(m.Host), "Host"), m.Host...)
-		b = binary.BigEndian.AppendUint32(b, uint32(m.Port))
+		b = codec.AppendInt32(b, m.Port)
 		if len(m.Coordinators) != 0 {
 			return e.NotInVersion("Coordinators")
 		}
@@ -700,13 +716,13 @@ func (m *FindCoordinatorResponse) encode(e *codec.Encoder, b []byte, version int
 		for j, list := 0, m.Coordinators; j < len(list); j++ {
 			elem := &list[j]
 			b = append(e.CompactStringLen(b, len(elem.Key), "Key"), elem.Key...)
-			b = binary.BigEndian.AppendUint32(b, uint32(elem.NodeId))
+			b = codec.AppendInt32(b, elem.NodeId)
 			b = append(e.CompactStringLen(b, len(elem.Host), "Host"), elem.Host...)
 
 			b = codec.Extend(b, 6)
-			p := b[len(b)-6:]
-			binary.BigEndian.PutUint32(p, uint32(elem.Port))
-			binary.BigEndian.PutUint16(p[4:], uint16(elem.ErrorCode))
+			p := codec.LastRun(b, 6)
+			p.PutInt32(0, elem.Port)
+			p.PutErrorCode(4, elem.ErrorCode)
 
 			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
 			b = e.UnknownTags(b, elem.UnknownTags)
@@ -719,20 +735,15 @@ func (m *FindCoordinatorResponse) encode(e *codec.Encoder, b []byte, version int
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *FindCoordinatorResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 3)
-	var n int
 	if version >= 1 {
 		m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	} else {
-		m.ThrottleTimeMs = 0
 	}
 	if version <= 3 {
 		m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-	} else {
-		m.ErrorCode = 0
 	}
 	if version >= 1 && version <= 3 {
 		i = d.NullString(b, i, form, &m.ErrorMessage, "ErrorMessage")
@@ -744,17 +755,8 @@ func (m *FindCoordinatorResponse) decode(d *codec.Decoder, b []byte, i int, vers
 		m.NodeId, i = d.Int32(b, i, "NodeId")
 		i = d.String(b, i, form, &m.Host, "Host")
 		m.Port, i = d.Int32(b, i, "Port")
-		m.Coordinators = nil
 	} else {
-		m.NodeId = 0
-		m.Host = ""
-		m.Port = 0
-
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "Coordinators") // checks that the input has 14+ bytes per element
-		if n > cap(m.Coordinators) || m.Coordinators == nil {
-			m.Coordinators = make([]FindCoordinatorResponseCoordinator, n)
-		}
-		m.Coordinators = m.Coordinators[:n]
+		i = codec.Array(d, b, i, codec.Compact, 14, &m.Coordinators, "Coordinators")
 		for j, list := 0, m.Coordinators; j < len(list); j++ {
 			elem := &list[j]
 			i = d.CompactString(b, i, &elem.Key, "Key")
@@ -762,7 +764,7 @@ func (m *FindCoordinatorResponse) decode(d *codec.Decoder, b []byte, i int, vers
 			if i < 0 || len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "NodeId:4"), "Coordinators", j)
 			}
-			elem.NodeId = int32(binary.BigEndian.Uint32(b[i:]))
+			elem.NodeId = codec.RunAt(b, i, 4).Int32(0)
 			i += 4
 
 			i = d.CompactString(b, i, &elem.Host, "Host")
@@ -770,13 +772,13 @@ func (m *FindCoordinatorResponse) decode(d *codec.Decoder, b []byte, i int, vers
 			if i < 0 || len(b)-i < 6 {
 				return d.InElement(d.ShortRun(b, i, "Port:4 ErrorCode:2"), "Coordinators", j)
 			}
-			p := b[i : i+6]
-			elem.Port = int32(binary.BigEndian.Uint32(p))
-			elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(p[4:]))
+			p := codec.RunAt(b, i, 6)
+			elem.Port = p.Int32(0)
+			elem.ErrorCode = p.ErrorCode(4)
 			i += 6
 
 			i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
-			if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+			if codec.NoTags(b, i) {
 				i++ // skip the tag count, 0
 			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 				return d.InElement(i, "Coordinators", j)
@@ -882,17 +884,23 @@ func (m *Lease) Encode(dst []byte, version int16) ([]byte, error) {
 func (m *Lease) EncodedSize(version int16) (int, error) { return codec.EncodedSize(m, version) }
 
 // Decode replaces m with the message in src. See [kwire.Message].
-func (m *Lease) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
+func (m *Lease) Decode(src []byte, version int16) error { return m.DecodeIn(nil, src, version, 0) }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *Lease) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *Lease) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&leaseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs leaseSlabs
+	*m = Lease{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &leaseInfo, version)
 }
@@ -920,7 +928,7 @@ func (m *LeaseParty) SetDefaults() { *m = LeaseParty{} }
 
 // leaseSlabs batches the allocations of nested slices. See [codec.Slab].
 type leaseSlabs struct {
-	leasePartyList codec.Slab[LeaseParty]
+	Party codec.Slab[LeaseParty]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -948,34 +956,20 @@ func (m *Lease) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	return b
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *Lease) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *leaseSlabs) int {
 	var present bool
 	if version >= 1 {
-		if present, i = d.Present(b, i, "Holder"); !present {
-			m.Holder = nil
-		} else {
-			if m.Holder == nil {
-				m.Holder = new(LeaseParty)
-			}
+		if present, i = d.Present(b, i, "Holder"); present {
+			m.Holder = codec.NewAlone[LeaseParty](d)
 			i = d.InField(m.Holder.decode(d, b, i, version), "Holder")
 		}
 	} else {
-		if m.Holder == nil {
-			m.Holder = new(LeaseParty)
-		} else {
-			*m.Holder = LeaseParty{}
-		}
+		m.Holder = new(LeaseParty)
 	}
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 1, "Waiters") // checks that the input has 1+ bytes per element
-	if n > cap(m.Waiters) || m.Waiters == nil {
-		m.Waiters = make([]LeaseWaiter, n)
-	} else if n > len(m.Waiters) {
-		clear(m.Waiters[len(m.Waiters):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Waiters = m.Waiters[:n]
+	i = codec.Array(d, b, i, codec.Classic, 1, &m.Waiters, "Waiters")
 	for j := range m.Waiters {
 		if i = m.Waiters[j].decode(d, b, i, version, slabs, len(m.Waiters)-j); i < 0 {
 			return d.InElement(i, "Waiters", j)
@@ -996,12 +990,8 @@ func (m *LeaseWaiter) encode(e *codec.Encoder, b []byte, version int16) []byte {
 
 func (m *LeaseWaiter) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *leaseSlabs, remaining int) int {
 	var present bool
-	if present, i = d.Present(b, i, "Party"); !present {
-		m.Party = nil
-	} else {
-		if m.Party == nil {
-			m.Party = codec.New(&slabs.leasePartyList, remaining, (len(b)-i)/2)
-		}
+	if present, i = d.Present(b, i, "Party"); present {
+		m.Party = codec.New(d, &slabs.Party, remaining, len(b)-i, 2)
 		i = d.InField(m.Party.decode(d, b, i, version), "Party")
 	}
 	return i
@@ -1115,17 +1105,23 @@ func (m *LeaveGroupRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *LeaveGroupRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *LeaveGroupRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *LeaveGroupRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&leaveGroupRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = LeaveGroupRequest{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &leaveGroupRequestInfo, version)
 }
@@ -1203,31 +1199,21 @@ func (m *LeaveGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *LeaveGroupRequest) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 4)
-	var n int
 	i = d.String(b, i, form, &m.GroupId, "GroupId")
 
 	if version <= 2 {
 		i = d.ClassicString(b, i, &m.MemberId, "MemberId")
-		m.Members = nil
 	} else {
-		m.MemberId = ""
-
-		n, i = d.ArrayLen(b, i, form, 3, "Members") // checks that the input has 3+ bytes per element
-		if n > cap(m.Members) || m.Members == nil {
-			m.Members = make([]LeaveGroupRequestMemberIdentity, n)
-		}
-		m.Members = m.Members[:n]
+		i = codec.Array(d, b, i, form, 3, &m.Members, "Members")
 		if version <= 3 { // not flexible
 			for j, list := 0, m.Members; j < len(list); j++ {
 				elem := &list[j]
 				i = d.ClassicString(b, i, &elem.MemberId, "MemberId")
 				i = d.ClassicNullString(b, i, &elem.GroupInstanceId, "GroupInstanceId")
-				elem.Reason = kwire.NullString{}
-				codec.DropTags(&elem.UnknownTags)
 				if i < 0 {
 					return d.InElement(i, "Members", j)
 				}
@@ -1239,10 +1225,8 @@ func (m *LeaveGroupRequest) decode(d *codec.Decoder, b []byte, i int, version in
 				i = d.CompactNullString(b, i, &elem.GroupInstanceId, "GroupInstanceId")
 				if version >= 5 {
 					i = d.CompactNullString(b, i, &elem.Reason, "Reason")
-				} else {
-					elem.Reason = kwire.NullString{}
 				}
-				if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+				if codec.NoTags(b, i) {
 					i++ // skip the tag count, 0
 				} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 					return d.InElement(i, "Members", j)
@@ -1347,17 +1331,23 @@ func (m *LeaveGroupResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *LeaveGroupResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *LeaveGroupResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *LeaveGroupResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 5 {
 		return codec.Unsupported(&leaveGroupResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
+	*m = LeaveGroupResponse{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &leaveGroupResponseInfo, version)
 }
@@ -1381,9 +1371,9 @@ func (m *LeaveGroupResponseMemberResponse) SetDefaults() {
 func (m *LeaveGroupResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 3 { // not flexible
 		if version >= 1 {
-			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+			b = codec.AppendInt32(b, m.ThrottleTimeMs)
 		}
-		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendErrorCode(b, m.ErrorCode)
 
 		if version >= 3 {
 			b = codec.AppendClassicLen(b, len(m.Members))
@@ -1391,7 +1381,7 @@ func (m *LeaveGroupResponse) encode(e *codec.Encoder, b []byte, version int16) [
 				elem := &list[j]
 				b = append(e.ClassicStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
 				b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId)
-				b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+				b = codec.AppendErrorCode(b, elem.ErrorCode)
 				if !elem.UnknownTags.IsEmpty() {
 					return e.InElement(e.NotFlexible(), "Members", j)
 				}
@@ -1411,16 +1401,16 @@ func (m *LeaveGroupResponse) encode(e *codec.Encoder, b []byte, version int16) [
 
 	// From here on, the version is flexible.
 	b = codec.Extend(b, 6)
-	p := b[len(b)-6:]
-	binary.BigEndian.PutUint32(p, uint32(m.ThrottleTimeMs))
-	binary.BigEndian.PutUint16(p[4:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.ThrottleTimeMs)
+	p.PutErrorCode(4, m.ErrorCode)
 
 	b = codec.AppendCompactLen(b, len(m.Members))
 	for j, list := 0, m.Members; j < len(list); j++ {
 		elem := &list[j]
 		b = append(e.CompactStringLen(b, len(elem.MemberId), "MemberId"), elem.MemberId...)
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.GroupInstanceId), "GroupInstanceId"), elem.GroupInstanceId)
-		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+		b = codec.AppendErrorCode(b, elem.ErrorCode)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Members", j)
@@ -1430,24 +1420,17 @@ func (m *LeaveGroupResponse) encode(e *codec.Encoder, b []byte, version int16) [
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *LeaveGroupResponse) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	form := codec.FormOf(version >= 4)
-	var n int
 	if version >= 1 {
 		m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	} else {
-		m.ThrottleTimeMs = 0
 	}
 	m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
 
 	if version >= 3 {
-		n, i = d.ArrayLen(b, i, form, 5, "Members") // checks that the input has 5+ bytes per element
-		if n > cap(m.Members) || m.Members == nil {
-			m.Members = make([]LeaveGroupResponseMemberResponse, n)
-		}
-		m.Members = m.Members[:n]
+		i = codec.Array(d, b, i, form, 5, &m.Members, "Members")
 		if version <= 3 { // not flexible
 			for j, list := 0, m.Members; j < len(list); j++ {
 				elem := &list[j]
@@ -1457,10 +1440,8 @@ func (m *LeaveGroupResponse) decode(d *codec.Decoder, b []byte, i int, version i
 				if i < 0 || len(b)-i < 2 {
 					return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Members", j)
 				}
-				elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+				elem.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 				i += 2
-
-				codec.DropTags(&elem.UnknownTags)
 			}
 		} else {
 			for j, list := 0, m.Members; j < len(list); j++ {
@@ -1471,18 +1452,16 @@ func (m *LeaveGroupResponse) decode(d *codec.Decoder, b []byte, i int, version i
 				if i < 0 || len(b)-i < 2 {
 					return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Members", j)
 				}
-				elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+				elem.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 				i += 2
 
-				if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+				if codec.NoTags(b, i) {
 					i++ // skip the tag count, 0
 				} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 					return d.InElement(i, "Members", j)
 				}
 			}
 		}
-	} else {
-		m.Members = nil
 	}
 
 	return d.Tags(b, i, form, &m.UnknownTags)
@@ -1647,18 +1626,24 @@ func (m *OffsetFetchRequest) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *OffsetFetchRequest) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *OffsetFetchRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *OffsetFetchRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 10 {
 		return codec.Unsupported(&offsetFetchRequestInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs offsetFetchRequestSlabs
+	*m = OffsetFetchRequest{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &offsetFetchRequestInfo, version)
 }
@@ -1699,8 +1684,8 @@ func (m *OffsetFetchRequestTopics) SetDefaults() { *m = OffsetFetchRequestTopics
 // offsetFetchRequestSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type offsetFetchRequestSlabs struct {
-	int32s                       codec.Slab[int32]
-	offsetFetchRequestTopicsList codec.Slab[OffsetFetchRequestTopics]
+	Topics codec.Slab[OffsetFetchRequestTopics]
+	int32s codec.Slab[int32]
 }
 
 // encode appends m to b, and records the first error in e.
@@ -1778,42 +1763,30 @@ func (m *OffsetFetchRequest) encode(e *codec.Encoder, b []byte, version int16) [
 	}
 
 	if version >= 7 {
-		b = append(b, codec.BoolByte(m.RequireStable))
+		b = codec.AppendBool(b, m.RequireStable)
 	} else if m.RequireStable {
 		return e.NotInVersion("RequireStable")
 	}
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *OffsetFetchRequest) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchRequestSlabs) int {
 	form := codec.FormOf(version >= 6)
-	var n int
 	if version <= 7 {
 		i = d.String(b, i, form, &m.GroupId, "GroupId")
 
-		n, i = d.ArrayLen(b, i, form|codec.Nullable, 3, "Topics") // checks that the input has 3+ bytes per element
-		d.ExpectTopics(n)
-		if n < 0 && version <= 1 {
+		i = codec.Array(d, b, i, form|codec.Nullable, 3, &m.Topics, "Topics")
+		d.ExpectTopics(len(m.Topics))
+		if m.Topics == nil && version <= 1 {
 			return d.NullAt(i, codec.NullWidth(form), "Topics")
-		}
-		if n < 0 {
-			m.Topics = nil
-		} else {
-			if n > cap(m.Topics) || m.Topics == nil {
-				m.Topics = make([]OffsetFetchRequestTopic, n)
-			} else if n > len(m.Topics) {
-				clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-			}
-			m.Topics = m.Topics[:n]
 		}
 		if version <= 5 { // not flexible
 			for j, list := 0, m.Topics; j < len(list); j++ {
 				elem := &list[j]
 				i = d.ClassicString(b, i, &elem.Name, "Name")
 				i = d.ClassicInt32s(b, i, &elem.PartitionIndexes, &slabs.int32s, len(m.Topics)-j, "PartitionIndexes")
-				codec.DropTags(&elem.UnknownTags)
 				if i < 0 {
 					return d.InElement(i, "Topics", j)
 				}
@@ -1823,26 +1796,17 @@ func (m *OffsetFetchRequest) decode(d *codec.Decoder, b []byte, i int, version i
 				elem := &list[j]
 				i = d.CompactString(b, i, &elem.Name, "Name")
 				i = d.CompactInt32s(b, i, &elem.PartitionIndexes, &slabs.int32s, len(m.Topics)-j, "PartitionIndexes")
-				if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+				if codec.NoTags(b, i) {
 					i++ // skip the tag count, 0
 				} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 					return d.InElement(i, "Topics", j)
 				}
 			}
 		}
-
-		m.Groups = nil
 	} else {
-		m.GroupId = ""
 		m.Topics = []OffsetFetchRequestTopic{}
 
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "Groups") // checks that the input has 3+ bytes per element
-		if n > cap(m.Groups) || m.Groups == nil {
-			m.Groups = codec.MakeOuter[OffsetFetchRequestGroup](n, &slabs.offsetFetchRequestTopicsList)
-		} else if n > len(m.Groups) {
-			clear(m.Groups[len(m.Groups):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.Groups = m.Groups[:n]
+		i = codec.OuterArray(d, b, i, codec.Compact, 3, &m.Groups, &slabs.Topics, "Groups")
 		for j := range m.Groups {
 			if i = m.Groups[j].decode(d, b, i, version, slabs, len(m.Groups)-j); i < 0 {
 				return d.InElement(i, "Groups", j)
@@ -1852,8 +1816,6 @@ func (m *OffsetFetchRequest) decode(d *codec.Decoder, b []byte, i int, version i
 
 	if version >= 7 {
 		m.RequireStable, i = d.Bool(b, i, "RequireStable")
-	} else {
-		m.RequireStable = false
 	}
 	return d.Tags(b, i, form, &m.UnknownTags)
 }
@@ -1862,7 +1824,7 @@ func (m *OffsetFetchRequestGroup) encode(e *codec.Encoder, b []byte, version int
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
 	if version >= 9 {
 		b = e.CompactNullString(b, m.MemberId, "MemberId")
-		b = binary.BigEndian.AppendUint32(b, uint32(m.MemberEpoch))
+		b = codec.AppendInt32(b, m.MemberEpoch)
 	}
 
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.Topics))
@@ -1874,7 +1836,7 @@ func (m *OffsetFetchRequestGroup) encode(e *codec.Encoder, b []byte, version int
 		if version <= 9 {
 			b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
 		} else {
-			b = append(b, elem.TopicId[:]...)
+			b = codec.AppendUUID(b, elem.TopicId)
 		}
 		b = codec.AppendCompactInt32s(b, elem.PartitionIndexes)
 		b = e.UnknownTags(b, elem.UnknownTags)
@@ -1895,42 +1857,28 @@ func (m *OffsetFetchRequestGroup) decode(d *codec.Decoder, b []byte, i int, vers
 		if i < 0 || len(b)-i < 4 {
 			return d.ShortRun(b, i, "MemberEpoch:4")
 		}
-		m.MemberEpoch = int32(binary.BigEndian.Uint32(b[i:]))
+		m.MemberEpoch = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 	} else {
-		m.MemberId = kwire.NullString{}
 		m.MemberEpoch = -1
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 2, "Topics") // checks that the input has 2+ bytes per element
-	if n < 0 {
-		m.Topics = nil
-	} else {
-		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = slabs.offsetFetchRequestTopicsList.Make(n, remaining, (len(b)-i)/2)
-		} else if n > len(m.Topics) {
-			clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.Topics = m.Topics[:n]
-	}
+	i = codec.InnerArray(d, b, i, codec.Compact|codec.Nullable, 2, &m.Topics, &slabs.Topics, remaining, "Topics")
 	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j, list := 0, m.Topics; j < len(list); j++ {
 		elem := &list[j]
 		if version <= 9 {
 			i = d.CompactString(b, i, &elem.Name, "Name")
-			elem.TopicId = kwire.UUID{}
 		} else {
-			elem.Name = ""
-
 			if i < 0 || len(b)-i < 16 {
 				return d.InElement(d.ShortRun(b, i, "TopicId:16"), "Topics", j)
 			}
-			elem.TopicId = kwire.UUID(b[i:])
+			elem.TopicId = codec.RunAt(b, i, 16).UUID(0)
 			i += 16
 		}
 
 		i = d.CompactInt32s(b, i, &elem.PartitionIndexes, &slabs.int32s, topicsLeft-j, "PartitionIndexes")
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Topics", j)
@@ -2137,18 +2085,24 @@ func (m *OffsetFetchResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *OffsetFetchResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *OffsetFetchResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *OffsetFetchResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 10 {
 		return codec.Unsupported(&offsetFetchResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs offsetFetchResponseSlabs
+	*m = OffsetFetchResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &offsetFetchResponseInfo, version)
 }
@@ -2209,16 +2163,16 @@ func (m *OffsetFetchResponsePartitions) SetDefaults() {
 // offsetFetchResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type offsetFetchResponseSlabs struct {
-	offsetFetchResponsePartitionList  codec.Slab[OffsetFetchResponsePartition]
-	offsetFetchResponsePartitionsList codec.Slab[OffsetFetchResponsePartitions]
-	offsetFetchResponseTopicsList     codec.Slab[OffsetFetchResponseTopics]
+	Partition  codec.Slab[OffsetFetchResponsePartition]
+	Partitions codec.Slab[OffsetFetchResponsePartitions]
+	Topics     codec.Slab[OffsetFetchResponseTopics]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *OffsetFetchResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 5 { // not flexible
 		if version >= 3 {
-			b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+			b = codec.AppendInt32(b, m.ThrottleTimeMs)
 		}
 
 		b = codec.AppendClassicLen(b, len(m.Topics))
@@ -2229,7 +2183,7 @@ func (m *OffsetFetchResponse) encode(e *codec.Encoder, b []byte, version int16) 
 		}
 
 		if version >= 2 {
-			b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+			b = codec.AppendErrorCode(b, m.ErrorCode)
 		}
 		if len(m.Groups) != 0 {
 			return e.NotInVersion("Groups")
@@ -2241,7 +2195,7 @@ func (m *OffsetFetchResponse) encode(e *codec.Encoder, b []byte, version int16) 
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.ThrottleTimeMs))
+	b = codec.AppendInt32(b, m.ThrottleTimeMs)
 
 	if version <= 7 {
 		b = codec.AppendCompactLen(b, len(m.Topics))
@@ -2251,7 +2205,7 @@ func (m *OffsetFetchResponse) encode(e *codec.Encoder, b []byte, version int16) 
 			}
 		}
 
-		b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+		b = codec.AppendErrorCode(b, m.ErrorCode)
 		if len(m.Groups) != 0 {
 			return e.NotInVersion("Groups")
 		}
@@ -2271,25 +2225,16 @@ func (m *OffsetFetchResponse) encode(e *codec.Encoder, b []byte, version int16) 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *OffsetFetchResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs) int {
 	form := codec.FormOf(version >= 6)
-	var n int
 	if version >= 3 {
 		m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
-	} else {
-		m.ThrottleTimeMs = 0
 	}
 
 	if version <= 7 {
-		n, i = d.ArrayLen(b, i, form, 3, "Topics") // checks that the input has 3+ bytes per element
-		if n > cap(m.Topics) || m.Topics == nil {
-			m.Topics = codec.MakeOuter[OffsetFetchResponseTopic](n, &slabs.offsetFetchResponsePartitionList)
-		} else if n > len(m.Topics) {
-			clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.Topics = m.Topics[:n]
+		i = codec.OuterArray(d, b, i, form, 3, &m.Topics, &slabs.Partition, "Topics")
 		if version <= 5 { // not flexible
 			for j := range m.Topics {
 				if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, len(m.Topics)-j); i < 0 {
@@ -2303,31 +2248,19 @@ func (m *OffsetFetchResponse) decode(d *codec.Decoder, b []byte, i int, version 
 				}
 			}
 		}
-	} else {
-		m.Topics = nil
 	}
 
 	if version >= 2 && version <= 7 {
 		m.ErrorCode, i = d.ErrorCode(b, i, "ErrorCode")
-	} else {
-		m.ErrorCode = 0
 	}
 
 	if version >= 8 {
-		n, i = d.CompactArrayLen(b, i, codec.Compact, 5, "Groups") // checks that the input has 5+ bytes per element
-		if n > cap(m.Groups) || m.Groups == nil {
-			m.Groups = codec.MakeOuter[OffsetFetchResponseGroup](n, &slabs.offsetFetchResponseTopicsList)
-		} else if n > len(m.Groups) {
-			clear(m.Groups[len(m.Groups):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.Groups = m.Groups[:n]
+		i = codec.OuterArray(d, b, i, codec.Compact, 5, &m.Groups, &slabs.Topics, "Groups")
 		for j := range m.Groups {
 			if i = m.Groups[j].decode(d, b, i, version, slabs, len(m.Groups)-j); i < 0 {
 				return d.InElement(i, "Groups", j)
 			}
 		}
-	} else {
-		m.Groups = nil
 	}
 
 	return d.Tags(b, i, form, &m.UnknownTags)
@@ -2344,15 +2277,15 @@ func (m *OffsetFetchResponseTopic) encodeClassic(e *codec.Encoder, b []byte, ver
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 12)
-		p := b[len(b)-12:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint64(p[4:], uint64(elem.CommittedOffset))
+		p := codec.LastRun(b, 12)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutInt64(4, elem.CommittedOffset)
 
 		if version >= 5 {
-			b = binary.BigEndian.AppendUint32(b, uint32(elem.CommittedLeaderEpoch))
+			b = codec.AppendInt32(b, elem.CommittedLeaderEpoch)
 		}
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.Metadata), "Metadata"), elem.Metadata)
-		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+		b = codec.AppendErrorCode(b, elem.ErrorCode)
 		if !elem.UnknownTags.IsEmpty() {
 			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
@@ -2371,26 +2304,22 @@ func (m *OffsetFetchResponseTopic) encodeClassic(e *codec.Encoder, b []byte, ver
 func (m *OffsetFetchResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, remaining int) int {
 	i = d.ClassicString(b, i, &m.Name, "Name")
 
-	n, i := d.ClassicArrayLen(b, i, codec.Classic, 16, "Partitions") // checks that the input has 16+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetFetchResponsePartitionList.Make(n, remaining, (len(b)-i)/16)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Classic, 16, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 12 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 CommittedOffset:8"), "Partitions", j)
 		}
-		p := b[i : i+12]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.CommittedOffset = int64(binary.BigEndian.Uint64(p[4:]))
+		p := codec.RunAt(b, i, 12)
+		elem.PartitionIndex = p.Int32(0)
+		elem.CommittedOffset = p.Int64(4)
 		i += 12
 
 		if version >= 5 {
 			if len(b)-i < 4 {
 				return d.InElement(d.ShortRun(b, i, "CommittedLeaderEpoch:4"), "Partitions", j)
 			}
-			elem.CommittedLeaderEpoch = int32(binary.BigEndian.Uint32(b[i:]))
+			elem.CommittedLeaderEpoch = codec.RunAt(b, i, 4).Int32(0)
 			i += 4
 		} else {
 			elem.CommittedLeaderEpoch = -1
@@ -2401,13 +2330,10 @@ func (m *OffsetFetchResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i i
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Partitions", j)
 		}
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+		elem.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 		i += 2
-
-		codec.DropTags(&elem.UnknownTags)
 	}
 
-	m.UnknownTags = kwire.Tags{}
 	return i
 }
 
@@ -2422,13 +2348,13 @@ func (m *OffsetFetchResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, ve
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 16)
-		p := b[len(b)-16:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint64(p[4:], uint64(elem.CommittedOffset))
-		binary.BigEndian.PutUint32(p[12:], uint32(elem.CommittedLeaderEpoch))
+		p := codec.LastRun(b, 16)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutInt64(4, elem.CommittedOffset)
+		p.PutInt32(12, elem.CommittedLeaderEpoch)
 
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Metadata), "Metadata"), elem.Metadata)
-		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+		b = codec.AppendErrorCode(b, elem.ErrorCode)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Partitions", j)
@@ -2442,20 +2368,16 @@ func (m *OffsetFetchResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, ve
 func (m *OffsetFetchResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.Name, "Name")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions") // checks that the input has 20+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetFetchResponsePartitionList.Make(n, remaining, (len(b)-i)/20)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 20, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 CommittedOffset:8 CommittedLeaderEpoch:4"), "Partitions", j)
 		}
-		p := b[i : i+16]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.CommittedOffset = int64(binary.BigEndian.Uint64(p[4:]))
-		elem.CommittedLeaderEpoch = int32(binary.BigEndian.Uint32(p[12:]))
+		p := codec.RunAt(b, i, 16)
+		elem.PartitionIndex = p.Int32(0)
+		elem.CommittedOffset = p.Int64(4)
+		elem.CommittedLeaderEpoch = p.Int32(12)
 		i += 16
 
 		i = d.CompactNullString(b, i, &elem.Metadata, "Metadata")
@@ -2463,10 +2385,10 @@ func (m *OffsetFetchResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i 
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Partitions", j)
 		}
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+		elem.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 		i += 2
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
@@ -2489,20 +2411,14 @@ func (m *OffsetFetchResponseGroup) encode(e *codec.Encoder, b []byte, version in
 		}
 	}
 
-	b = binary.BigEndian.AppendUint16(b, uint16(m.ErrorCode))
+	b = codec.AppendErrorCode(b, m.ErrorCode)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *OffsetFetchResponseGroup) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.GroupId, "GroupId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 2, "Topics") // checks that the input has 2+ bytes per element
-	if n > cap(m.Topics) || m.Topics == nil {
-		m.Topics = slabs.offsetFetchResponseTopicsList.Make(n, remaining, (len(b)-i)/2)
-	} else if n > len(m.Topics) {
-		clear(m.Topics[len(m.Topics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Topics = m.Topics[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 2, &m.Topics, &slabs.Topics, remaining, "Topics")
 	topicsLeft := codec.Groups(remaining, len(m.Topics))
 	for j := range m.Topics {
 		if i = m.Topics[j].decode(d, b, i, version, slabs, topicsLeft-j); i < 0 {
@@ -2513,7 +2429,7 @@ func (m *OffsetFetchResponseGroup) decode(d *codec.Decoder, b []byte, i int, ver
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
@@ -2523,7 +2439,7 @@ func (m *OffsetFetchResponseTopics) encode(e *codec.Encoder, b []byte, version i
 	if version <= 9 {
 		b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	} else {
-		b = append(b, m.TopicId[:]...)
+		b = codec.AppendUUID(b, m.TopicId)
 	}
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
@@ -2533,13 +2449,13 @@ func (m *OffsetFetchResponseTopics) encode(e *codec.Encoder, b []byte, version i
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 16)
-		p := b[len(b)-16:]
-		binary.BigEndian.PutUint32(p, uint32(elem.PartitionIndex))
-		binary.BigEndian.PutUint64(p[4:], uint64(elem.CommittedOffset))
-		binary.BigEndian.PutUint32(p[12:], uint32(elem.CommittedLeaderEpoch))
+		p := codec.LastRun(b, 16)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutInt64(4, elem.CommittedOffset)
+		p.PutInt32(12, elem.CommittedLeaderEpoch)
 
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Metadata), "Metadata"), elem.Metadata)
-		b = binary.BigEndian.AppendUint16(b, uint16(elem.ErrorCode))
+		b = codec.AppendErrorCode(b, elem.ErrorCode)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
 			return e.InElement(b, "Partitions", j)
@@ -2552,31 +2468,24 @@ func (m *OffsetFetchResponseTopics) encode(e *codec.Encoder, b []byte, version i
 func (m *OffsetFetchResponseTopics) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, remaining int) int {
 	if version <= 9 {
 		i = d.CompactString(b, i, &m.Name, "Name")
-		m.TopicId = kwire.UUID{}
 	} else {
-		m.Name = ""
-
 		if i < 0 || len(b)-i < 16 {
 			return d.ShortRun(b, i, "TopicId:16")
 		}
-		m.TopicId = kwire.UUID(b[i:])
+		m.TopicId = codec.RunAt(b, i, 16).UUID(0)
 		i += 16
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Partitions") // checks that the input has 20+ bytes per element
-	if n > cap(m.Partitions) || m.Partitions == nil {
-		m.Partitions = slabs.offsetFetchResponsePartitionsList.Make(n, remaining, (len(b)-i)/20)
-	}
-	m.Partitions = m.Partitions[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 20, &m.Partitions, &slabs.Partitions, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
 			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 CommittedOffset:8 CommittedLeaderEpoch:4"), "Partitions", j)
 		}
-		p := b[i : i+16]
-		elem.PartitionIndex = int32(binary.BigEndian.Uint32(p))
-		elem.CommittedOffset = int64(binary.BigEndian.Uint64(p[4:]))
-		elem.CommittedLeaderEpoch = int32(binary.BigEndian.Uint32(p[12:]))
+		p := codec.RunAt(b, i, 16)
+		elem.PartitionIndex = p.Int32(0)
+		elem.CommittedOffset = p.Int64(4)
+		elem.CommittedLeaderEpoch = p.Int32(12)
 		i += 16
 
 		i = d.CompactNullString(b, i, &elem.Metadata, "Metadata")
@@ -2584,10 +2493,10 @@ func (m *OffsetFetchResponseTopics) decode(d *codec.Decoder, b []byte, i int, ve
 		if i < 0 || len(b)-i < 2 {
 			return d.InElement(d.ShortRun(b, i, "ErrorCode:2"), "Partitions", j)
 		}
-		elem.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+		elem.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 		i += 2
 
-		if codec.NoTags(b, i) && elem.UnknownTags.IsEmpty() {
+		if codec.NoTags(b, i) {
 			i++ // skip the tag count, 0
 		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
@@ -2672,16 +2581,24 @@ func (m *RequestHeader) Encode(dst []byte, version int16) ([]byte, error) {
 func (m *RequestHeader) EncodedSize(version int16) (int, error) { return codec.EncodedSize(m, version) }
 
 // Decode replaces m with the message in src. See [kwire.Message].
-func (m *RequestHeader) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
+func (m *RequestHeader) Decode(src []byte, version int16) error {
+	return m.DecodeIn(nil, src, version, 0)
+}
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RequestHeader) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *RequestHeader) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&requestHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
+	*m = RequestHeader{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &requestHeaderInfo, version)
 }
@@ -2693,8 +2610,9 @@ func (m *RequestHeader) DecodePrefix(src []byte, version int16, flags kwire.Deco
 		return 0, codec.Unsupported(&requestHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(nil, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
+	*m = RequestHeader{}
 	i := m.decode(&d, src, 0, version)
 	return d.EndPrefix(i, &requestHeaderInfo, version)
 }
@@ -2703,10 +2621,10 @@ func (m *RequestHeader) DecodePrefix(src []byte, version int16, flags kwire.Deco
 func (m *RequestHeader) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 1 { // not flexible
 		b = codec.Extend(b, 8)
-		p := b[len(b)-8:]
-		binary.BigEndian.PutUint16(p, uint16(m.RequestApiKey))
-		binary.BigEndian.PutUint16(p[2:], uint16(m.RequestApiVersion))
-		binary.BigEndian.PutUint32(p[4:], uint32(m.CorrelationId))
+		p := codec.LastRun(b, 8)
+		p.PutInt16(0, m.RequestApiKey)
+		p.PutInt16(2, m.RequestApiVersion)
+		p.PutInt32(4, m.CorrelationId)
 
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ClientId), "ClientId"), m.ClientId)
 		if !m.UnknownTags.IsEmpty() {
@@ -2717,30 +2635,29 @@ func (m *RequestHeader) encode(e *codec.Encoder, b []byte, version int16) []byte
 
 	// From here on, the version is flexible.
 	b = codec.Extend(b, 8)
-	p := b[len(b)-8:]
-	binary.BigEndian.PutUint16(p, uint16(m.RequestApiKey))
-	binary.BigEndian.PutUint16(p[2:], uint16(m.RequestApiVersion))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.CorrelationId))
+	p := codec.LastRun(b, 8)
+	p.PutInt16(0, m.RequestApiKey)
+	p.PutInt16(2, m.RequestApiVersion)
+	p.PutInt32(4, m.CorrelationId)
 
 	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ClientId), "ClientId"), m.ClientId)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *RequestHeader) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	if version <= 1 { // not flexible
 		if len(b)-i < 8 {
 			return d.ShortRun(b, i, "RequestApiKey:2 RequestApiVersion:2 CorrelationId:4")
 		}
-		p := b[i : i+8]
-		m.RequestApiKey = int16(binary.BigEndian.Uint16(p))
-		m.RequestApiVersion = int16(binary.BigEndian.Uint16(p[2:]))
-		m.CorrelationId = int32(binary.BigEndian.Uint32(p[4:]))
+		p := codec.RunAt(b, i, 8)
+		m.RequestApiKey = p.Int16(0)
+		m.RequestApiVersion = p.Int16(2)
+		m.CorrelationId = p.Int32(4)
 		i += 8
 
 		i = d.ClassicNullString(b, i, &m.ClientId, "ClientId")
-		m.UnknownTags = kwire.Tags{}
 		return i
 	}
 
@@ -2748,10 +2665,10 @@ func (m *RequestHeader) decode(d *codec.Decoder, b []byte, i int, version int16)
 	if len(b)-i < 8 {
 		return d.ShortRun(b, i, "RequestApiKey:2 RequestApiVersion:2 CorrelationId:4")
 	}
-	p := b[i : i+8]
-	m.RequestApiKey = int16(binary.BigEndian.Uint16(p))
-	m.RequestApiVersion = int16(binary.BigEndian.Uint16(p[2:]))
-	m.CorrelationId = int32(binary.BigEndian.Uint32(p[4:]))
+	p := codec.RunAt(b, i, 8)
+	m.RequestApiKey = p.Int16(0)
+	m.RequestApiVersion = p.Int16(2)
+	m.CorrelationId = p.Int32(4)
 	i += 8
 
 	i = d.ClassicNullString(b, i, &m.ClientId, "ClientId")
@@ -2815,16 +2732,22 @@ func (m *ResponseHeader) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ResponseHeader) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ResponseHeader) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ResponseHeader) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&responseHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = ResponseHeader{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &responseHeaderInfo, version)
 }
@@ -2836,7 +2759,8 @@ func (m *ResponseHeader) DecodePrefix(src []byte, version int16, flags kwire.Dec
 		return 0, codec.Unsupported(&responseHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(nil, src, flags)
+	*m = ResponseHeader{}
 	i := m.decode(&d, src, 0, version)
 	return d.EndPrefix(i, &responseHeaderInfo, version)
 }
@@ -2844,7 +2768,7 @@ func (m *ResponseHeader) DecodePrefix(src []byte, version int16, flags kwire.Dec
 // encode appends m to b, and records the first error in e.
 func (m *ResponseHeader) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version == 0 { // not flexible
-		b = binary.BigEndian.AppendUint32(b, uint32(m.CorrelationId))
+		b = codec.AppendInt32(b, m.CorrelationId)
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
@@ -2852,21 +2776,20 @@ func (m *ResponseHeader) encode(e *codec.Encoder, b []byte, version int16) []byt
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.CorrelationId))
+	b = codec.AppendInt32(b, m.CorrelationId)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ResponseHeader) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	if version == 0 { // not flexible
 		if len(b)-i < 4 {
 			return d.ShortRun(b, i, "CorrelationId:4")
 		}
-		m.CorrelationId = int32(binary.BigEndian.Uint32(b[i:]))
+		m.CorrelationId = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 
-		m.UnknownTags = kwire.Tags{}
 		return i
 	}
 
@@ -2874,7 +2797,7 @@ func (m *ResponseHeader) decode(d *codec.Decoder, b []byte, i int, version int16
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "CorrelationId:4")
 	}
-	m.CorrelationId = int32(binary.BigEndian.Uint32(b[i:]))
+	m.CorrelationId = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	return d.UnknownTags(b, i, &m.UnknownTags)

@@ -5,15 +5,13 @@
 package recipe
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
 
 // If this line does not compile, the version of kgen in go.mod does not support
 // this code. Regenerate the package, or require the kgen that generated it.
-const _ = codec.Generation5
+const _ = codec.Generation6
 
 // A Key is an API key, the number that identifies a type of request and its
 // response.
@@ -206,7 +204,7 @@ func SplitRequest(frame []byte) (header *RequestHeader, body []byte, err error) 
 // only the body is malformed, DecodeRequest returns the header along with the
 // error. [AppendRequestHeader] is the inverse.
 func DecodeRequest(frame []byte) (*RequestHeader, kwire.Message, error) {
-	return DecodeRequestWith(frame, 0)
+	return DecodeRequestIn(nil, frame, 0)
 }
 
 // DecodeResponse decodes a response into body. A frame does not contain the
@@ -266,6 +264,12 @@ func AppendRequestHeader(dst []byte, header *RequestHeader, body kwire.Message, 
 // DecodeRequestWith is like [DecodeRequest] but takes flags, which apply to the
 // header and the body.
 func DecodeRequestWith(frame []byte, flags kwire.DecodeFlags) (*RequestHeader, kwire.Message, error) {
+	return DecodeRequestIn(nil, frame, flags)
+}
+
+// DecodeRequestIn is like [DecodeRequestWith] but allocates the slices and nested structs
+// of the body in a [kwire.Arena]. The header remains valid after the arena is reset.
+func DecodeRequestIn(arena *kwire.Arena, frame []byte, flags kwire.DecodeFlags) (*RequestHeader, kwire.Message, error) {
 	key, version, err := kwire.PeekRequest(frame)
 	if err != nil {
 		return nil, nil, err
@@ -279,12 +283,18 @@ func DecodeRequestWith(frame []byte, flags kwire.DecodeFlags) (*RequestHeader, k
 	if err != nil {
 		return header, nil, codec.FrameError(frame, err)
 	}
-	return header, body, codec.FrameError(frame, body.DecodeWith(frame[n:], version, flags))
+	return header, body, codec.FrameError(frame, body.DecodeIn(arena, frame[n:], version, flags))
 }
 
 // DecodeResponseWith is like [DecodeResponse] but takes flags, which apply to
 // the header and the body.
 func DecodeResponseWith(frame []byte, body kwire.Message, version int16, flags kwire.DecodeFlags) (*ResponseHeader, error) {
+	return DecodeResponseIn(nil, frame, body, version, flags)
+}
+
+// DecodeResponseIn is like [DecodeResponseWith] but allocates the slices and nested structs
+// of the body in a [kwire.Arena]. The header remains valid after the arena is reset.
+func DecodeResponseIn(arena *kwire.Arena, frame []byte, body kwire.Message, version int16, flags kwire.DecodeFlags) (*ResponseHeader, error) {
 	if err := kwire.CheckKind(body, kwire.KindResponse); err != nil {
 		return nil, err
 	}
@@ -293,7 +303,7 @@ func DecodeResponseWith(frame []byte, body kwire.Message, version int16, flags k
 	if err != nil {
 		return nil, codec.FrameError(frame, err)
 	}
-	return header, codec.FrameError(frame, body.DecodeWith(frame[n:], version, flags))
+	return header, codec.FrameError(frame, body.DecodeIn(arena, frame[n:], version, flags))
 }
 
 // FetchRequest is the request with API key 1, version 18, flexible.
@@ -608,6 +618,11 @@ func (m *FetchRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeF
 	return codec.OtherSide(&fetchRequestInfo, version)
 }
 
+// DecodeIn returns an error, like Decode.
+func (m *FetchRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
+	return codec.OtherSide(&fetchRequestInfo, version)
+}
+
 // NewFetchRequestReplicaState returns a FetchRequestReplicaState with all
 // fields set to their defaults.
 func NewFetchRequestReplicaState() *FetchRequestReplicaState {
@@ -661,13 +676,13 @@ func (m *FetchRequestForgottenTopic) SetDefaults() { *m = FetchRequestForgottenT
 // encode appends m to b, and records the first error in e.
 func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 21)
-	p := b[len(b)-21:]
-	binary.BigEndian.PutUint32(p, uint32(m.MaxWaitMs))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.MinBytes))
-	binary.BigEndian.PutUint32(p[8:], uint32(m.MaxBytes))
-	p[12] = byte(m.IsolationLevel)
-	binary.BigEndian.PutUint32(p[13:], uint32(m.SessionId))
-	binary.BigEndian.PutUint32(p[17:], uint32(m.SessionEpoch))
+	p := codec.LastRun(b, 21)
+	p.PutInt32(0, m.MaxWaitMs)
+	p.PutInt32(4, m.MinBytes)
+	p.PutInt32(8, m.MaxBytes)
+	p.PutInt8(12, m.IsolationLevel)
+	p.PutInt32(13, m.SessionId)
+	p.PutInt32(17, m.SessionEpoch)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -679,7 +694,7 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 	b = codec.AppendCompactLen(b, len(m.ForgottenTopicsData))
 	for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
 		elem := &list[j]
-		b = append(b, elem.TopicId[:]...)
+		b = codec.AppendUUID(b, elem.TopicId)
 		b = codec.AppendCompactInt32s(b, elem.Partitions)
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -733,27 +748,27 @@ func (m *FetchRequestReplicaState) isDefault() bool {
 
 func (m *FetchRequestReplicaState) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
-	p := b[len(b)-12:]
-	binary.BigEndian.PutUint32(p, uint32(m.ReplicaId))
-	binary.BigEndian.PutUint64(p[4:], uint64(m.ReplicaEpoch))
+	p := codec.LastRun(b, 12)
+	p.PutInt32(0, m.ReplicaId)
+	p.PutInt64(4, m.ReplicaEpoch)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *FetchRequestTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 32)
-		p := b[len(b)-32:]
-		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
-		binary.BigEndian.PutUint32(p[4:], uint32(elem.CurrentLeaderEpoch))
-		binary.BigEndian.PutUint64(p[8:], uint64(elem.FetchOffset))
-		binary.BigEndian.PutUint32(p[16:], uint32(elem.LastFetchedEpoch))
-		binary.BigEndian.PutUint64(p[20:], uint64(elem.LogStartOffset))
-		binary.BigEndian.PutUint32(p[28:], uint32(elem.PartitionMaxBytes))
+		p := codec.LastRun(b, 32)
+		p.PutInt32(0, elem.Partition)
+		p.PutInt32(4, elem.CurrentLeaderEpoch)
+		p.PutInt64(8, elem.FetchOffset)
+		p.PutInt32(16, elem.LastFetchedEpoch)
+		p.PutInt64(20, elem.LogStartOffset)
+		p.PutInt32(28, elem.PartitionMaxBytes)
 
 		if elem.ReplicaDirectoryId != (kwire.UUID{}) || elem.HighWatermark != 9223372036854775807 || !elem.UnknownTags.IsEmpty() {
 			b = elem.encodeTags(e, b, version)
@@ -782,12 +797,12 @@ func (m *FetchRequestPartition) encodeTags(e *codec.Encoder, b []byte, version i
 	var start int
 	if m.ReplicaDirectoryId != (kwire.UUID{}) {
 		b, start = e.BeginTag(b, 0)
-		b = append(b, m.ReplicaDirectoryId[:]...)
+		b = codec.AppendUUID(b, m.ReplicaDirectoryId)
 		b = e.EndTag(b, start)
 	}
 	if m.HighWatermark != 9223372036854775807 {
 		b, start = e.BeginTag(b, 1)
-		b = binary.BigEndian.AppendUint64(b, uint64(m.HighWatermark))
+		b = codec.AppendInt64(b, m.HighWatermark)
 		b = e.EndTag(b, start)
 	}
 	// Unknown tags come last, and must be 2 or higher.
@@ -876,16 +891,24 @@ func (m *RequestHeader) Encode(dst []byte, version int16) ([]byte, error) {
 func (m *RequestHeader) EncodedSize(version int16) (int, error) { return codec.EncodedSize(m, version) }
 
 // Decode replaces m with the message in src. See [kwire.Message].
-func (m *RequestHeader) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
+func (m *RequestHeader) Decode(src []byte, version int16) error {
+	return m.DecodeIn(nil, src, version, 0)
+}
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RequestHeader) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *RequestHeader) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&requestHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
+	*m = RequestHeader{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &requestHeaderInfo, version)
 }
@@ -897,8 +920,9 @@ func (m *RequestHeader) DecodePrefix(src []byte, version int16, flags kwire.Deco
 		return 0, codec.Unsupported(&requestHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(nil, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
+	*m = RequestHeader{}
 	i := m.decode(&d, src, 0, version)
 	return d.EndPrefix(i, &requestHeaderInfo, version)
 }
@@ -907,10 +931,10 @@ func (m *RequestHeader) DecodePrefix(src []byte, version int16, flags kwire.Deco
 func (m *RequestHeader) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 1 { // not flexible
 		b = codec.Extend(b, 8)
-		p := b[len(b)-8:]
-		binary.BigEndian.PutUint16(p, uint16(m.RequestApiKey))
-		binary.BigEndian.PutUint16(p[2:], uint16(m.RequestApiVersion))
-		binary.BigEndian.PutUint32(p[4:], uint32(m.CorrelationId))
+		p := codec.LastRun(b, 8)
+		p.PutInt16(0, m.RequestApiKey)
+		p.PutInt16(2, m.RequestApiVersion)
+		p.PutInt32(4, m.CorrelationId)
 
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ClientId), "ClientId"), m.ClientId)
 		if !m.UnknownTags.IsEmpty() {
@@ -921,30 +945,29 @@ func (m *RequestHeader) encode(e *codec.Encoder, b []byte, version int16) []byte
 
 	// From here on, the version is flexible.
 	b = codec.Extend(b, 8)
-	p := b[len(b)-8:]
-	binary.BigEndian.PutUint16(p, uint16(m.RequestApiKey))
-	binary.BigEndian.PutUint16(p[2:], uint16(m.RequestApiVersion))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.CorrelationId))
+	p := codec.LastRun(b, 8)
+	p.PutInt16(0, m.RequestApiKey)
+	p.PutInt16(2, m.RequestApiVersion)
+	p.PutInt32(4, m.CorrelationId)
 
 	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ClientId), "ClientId"), m.ClientId)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *RequestHeader) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	if version <= 1 { // not flexible
 		if len(b)-i < 8 {
 			return d.ShortRun(b, i, "RequestApiKey:2 RequestApiVersion:2 CorrelationId:4")
 		}
-		p := b[i : i+8]
-		m.RequestApiKey = int16(binary.BigEndian.Uint16(p))
-		m.RequestApiVersion = int16(binary.BigEndian.Uint16(p[2:]))
-		m.CorrelationId = int32(binary.BigEndian.Uint32(p[4:]))
+		p := codec.RunAt(b, i, 8)
+		m.RequestApiKey = p.Int16(0)
+		m.RequestApiVersion = p.Int16(2)
+		m.CorrelationId = p.Int32(4)
 		i += 8
 
 		i = d.ClassicNullString(b, i, &m.ClientId, "ClientId")
-		m.UnknownTags = kwire.Tags{}
 		return i
 	}
 
@@ -952,10 +975,10 @@ func (m *RequestHeader) decode(d *codec.Decoder, b []byte, i int, version int16)
 	if len(b)-i < 8 {
 		return d.ShortRun(b, i, "RequestApiKey:2 RequestApiVersion:2 CorrelationId:4")
 	}
-	p := b[i : i+8]
-	m.RequestApiKey = int16(binary.BigEndian.Uint16(p))
-	m.RequestApiVersion = int16(binary.BigEndian.Uint16(p[2:]))
-	m.CorrelationId = int32(binary.BigEndian.Uint32(p[4:]))
+	p := codec.RunAt(b, i, 8)
+	m.RequestApiKey = p.Int16(0)
+	m.RequestApiVersion = p.Int16(2)
+	m.CorrelationId = p.Int32(4)
 	i += 8
 
 	i = d.ClassicNullString(b, i, &m.ClientId, "ClientId")
@@ -1015,16 +1038,22 @@ func (m *ResponseHeader) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ResponseHeader) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ResponseHeader) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ResponseHeader) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&responseHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = ResponseHeader{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &responseHeaderInfo, version)
 }
@@ -1036,7 +1065,8 @@ func (m *ResponseHeader) DecodePrefix(src []byte, version int16, flags kwire.Dec
 		return 0, codec.Unsupported(&responseHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(nil, src, flags)
+	*m = ResponseHeader{}
 	i := m.decode(&d, src, 0, version)
 	return d.EndPrefix(i, &responseHeaderInfo, version)
 }
@@ -1044,7 +1074,7 @@ func (m *ResponseHeader) DecodePrefix(src []byte, version int16, flags kwire.Dec
 // encode appends m to b, and records the first error in e.
 func (m *ResponseHeader) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version == 0 { // not flexible
-		b = binary.BigEndian.AppendUint32(b, uint32(m.CorrelationId))
+		b = codec.AppendInt32(b, m.CorrelationId)
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
@@ -1052,21 +1082,20 @@ func (m *ResponseHeader) encode(e *codec.Encoder, b []byte, version int16) []byt
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.CorrelationId))
+	b = codec.AppendInt32(b, m.CorrelationId)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ResponseHeader) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	if version == 0 { // not flexible
 		if len(b)-i < 4 {
 			return d.ShortRun(b, i, "CorrelationId:4")
 		}
-		m.CorrelationId = int32(binary.BigEndian.Uint32(b[i:]))
+		m.CorrelationId = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 
-		m.UnknownTags = kwire.Tags{}
 		return i
 	}
 
@@ -1074,7 +1103,7 @@ func (m *ResponseHeader) decode(d *codec.Decoder, b []byte, i int, version int16
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "CorrelationId:4")
 	}
-	m.CorrelationId = int32(binary.BigEndian.Uint32(b[i:]))
+	m.CorrelationId = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	return d.UnknownTags(b, i, &m.UnknownTags)

@@ -6,11 +6,9 @@ package snake
 
 import (
 	"bytes"
-	"encoding/binary"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"math"
 	"reflect"
 	"strconv"
 	"strings"
@@ -24,7 +22,7 @@ import (
 
 // If this line does not compile, the version of kgen in go.mod does not support
 // this code. Regenerate the package, or require the kgen that generated it.
-const _ = codec.Generation5
+const _ = codec.Generation6
 
 // A Key is an API key, the number that identifies a type of request and its
 // response.
@@ -236,7 +234,7 @@ func SplitRequest(frame []byte) (header *RequestHeader, body []byte, err error) 
 // only the body is malformed, DecodeRequest returns the header along with the
 // error. [AppendRequestHeader] is the inverse.
 func DecodeRequest(frame []byte) (*RequestHeader, kwire.Message, error) {
-	return DecodeRequestWith(frame, 0)
+	return DecodeRequestIn(nil, frame, 0)
 }
 
 // DecodeResponse decodes a response into body. A frame does not contain the
@@ -296,6 +294,12 @@ func AppendRequestHeader(dst []byte, header *RequestHeader, body kwire.Message, 
 // DecodeRequestWith is like [DecodeRequest] but takes flags, which apply to the
 // header and the body.
 func DecodeRequestWith(frame []byte, flags kwire.DecodeFlags) (*RequestHeader, kwire.Message, error) {
+	return DecodeRequestIn(nil, frame, flags)
+}
+
+// DecodeRequestIn is like [DecodeRequestWith] but allocates the slices and nested structs
+// of the body in a [kwire.Arena]. The header remains valid after the arena is reset.
+func DecodeRequestIn(arena *kwire.Arena, frame []byte, flags kwire.DecodeFlags) (*RequestHeader, kwire.Message, error) {
 	key, version, err := kwire.PeekRequest(frame)
 	if err != nil {
 		return nil, nil, err
@@ -309,12 +313,18 @@ func DecodeRequestWith(frame []byte, flags kwire.DecodeFlags) (*RequestHeader, k
 	if err != nil {
 		return header, nil, codec.FrameError(frame, err)
 	}
-	return header, body, codec.FrameError(frame, body.DecodeWith(frame[n:], version, flags))
+	return header, body, codec.FrameError(frame, body.DecodeIn(arena, frame[n:], version, flags))
 }
 
 // DecodeResponseWith is like [DecodeResponse] but takes flags, which apply to
 // the header and the body.
 func DecodeResponseWith(frame []byte, body kwire.Message, version int16, flags kwire.DecodeFlags) (*ResponseHeader, error) {
+	return DecodeResponseIn(nil, frame, body, version, flags)
+}
+
+// DecodeResponseIn is like [DecodeResponseWith] but allocates the slices and nested structs
+// of the body in a [kwire.Arena]. The header remains valid after the arena is reset.
+func DecodeResponseIn(arena *kwire.Arena, frame []byte, body kwire.Message, version int16, flags kwire.DecodeFlags) (*ResponseHeader, error) {
 	if err := kwire.CheckKind(body, kwire.KindResponse); err != nil {
 		return nil, err
 	}
@@ -323,7 +333,7 @@ func DecodeResponseWith(frame []byte, body kwire.Message, version int16, flags k
 	if err != nil {
 		return nil, codec.FrameError(frame, err)
 	}
-	return header, codec.FrameError(frame, body.DecodeWith(frame[n:], version, flags))
+	return header, codec.FrameError(frame, body.DecodeIn(arena, frame[n:], version, flags))
 }
 
 // Batch is a data structure, version 0, flexible.
@@ -496,17 +506,22 @@ func (m *Batch) EncodeBuffers(v *kwire.Vector, version int16) ([][]byte, error) 
 }
 
 // Decode replaces m with the message in src. See [kwire.Message].
-func (m *Batch) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
+func (m *Batch) Decode(src []byte, version int16) error { return m.DecodeIn(nil, src, version, 0) }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *Batch) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *Batch) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version != 0 {
 		return codec.Unsupported(&batchInfo, version, m == nil)
 	}
-	m.dropInput()
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	var slabs batchSlabs
+	*m = Batch{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &batchInfo, version)
 }
@@ -565,25 +580,24 @@ func (m *BatchOwner) SetDefaults() {
 
 // batchSlabs batches the allocations of nested slices. See [codec.Slab].
 type batchSlabs struct {
-	batchOwnerList codec.Slab[BatchOwner]
+	Owner codec.Slab[BatchOwner]
 }
 
 // encode appends m to b, and records the first error in e.
 func (m *Batch) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 25)
-	p := b[len(b)-25:]
-	binary.BigEndian.PutUint32(p, uint32(m.TimeoutMs))
-	binary.BigEndian.PutUint64(p[4:], uint64(m.Offset))
-	binary.BigEndian.PutUint16(p[12:], m.Port)
-	binary.BigEndian.PutUint64(p[14:], math.Float64bits(m.Weight))
-	p[22] = codec.BoolByte(m.DryRun)
-	binary.BigEndian.PutUint16(p[23:], uint16(m.ErrorCode))
+	p := codec.LastRun(b, 25)
+	p.PutInt32(0, m.TimeoutMs)
+	p.PutInt64(4, m.Offset)
+	p.PutUint16(12, m.Port)
+	p.PutFloat64(14, m.Weight)
+	p.PutBool(22, m.DryRun)
+	p.PutErrorCode(23, m.ErrorCode)
 
 	b = append(e.CompactStringLen(b, len(m.Kind), "Kind"), m.Kind...)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Note), "Note"), m.Note)
-	b = append(b, m.Id[:]...)
-	b = codec.AppendCompactLen(b, codec.NullableLen(m.Data))
-	b = e.Content(b, m.Data)
+	b = codec.AppendUUID(b, m.Id)
+	b = e.CompactBytes(b, codec.Compact|codec.Nullable, m.Data)
 	b = codec.AppendInts(b, codec.Compact|codec.Nullable, m.JobIDs)
 	b = codec.AppendInts(b, codec.Compact, m.Levels)
 	b = e.Strings(b, codec.Compact, m.Hosts, "Hosts")
@@ -605,7 +619,7 @@ func (m *Batch) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *Batch) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *batchSlabs) int {
 	m.TimeoutMs, i = d.Int32(b, i, "TimeoutMs")
@@ -626,13 +640,7 @@ func (m *Batch) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *
 		i = d.InField(m.Quota.decode(d, b, i, version), "Quota")
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Jobs") // checks that the input has 3+ bytes per element
-	if n > cap(m.Jobs) || m.Jobs == nil {
-		m.Jobs = make([]BatchJob, n)
-	} else if n > len(m.Jobs) {
-		clear(m.Jobs[len(m.Jobs):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Jobs = m.Jobs[:n]
+	i = codec.Array(d, b, i, codec.Compact, 3, &m.Jobs, "Jobs")
 	for j := range m.Jobs {
 		if i = m.Jobs[j].decode(d, b, i, version, slabs, len(m.Jobs)-j); i < 0 {
 			return d.InElement(i, "Jobs", j)
@@ -642,15 +650,8 @@ func (m *Batch) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// dropInput releases the last input, which unused elements would keep alive.
-func (m *Batch) dropInput() {
-	for j := range m.Chunks {
-		m.Chunks[j] = nil
-	}
-}
-
 func (m *BatchQuota) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = binary.BigEndian.AppendUint32(b, uint32(m.Limit))
+	b = codec.AppendInt32(b, m.Limit)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -660,7 +661,7 @@ func (m *BatchQuota) decode(d *codec.Decoder, b []byte, i int, version int16) in
 }
 
 func (m *BatchJob) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, byte(m.Retries))
+	b = codec.AppendInt8(b, m.Retries)
 	if m.Owner == nil {
 		b = append(b, 0xff) // null
 	} else if b = append(b, 1); !e.Failed() { // 1 means not null
@@ -674,15 +675,11 @@ func (m *BatchJob) decode(d *codec.Decoder, b []byte, i int, version int16, slab
 	if len(b)-i < 1 {
 		return d.ShortRun(b, i, "Retries:1")
 	}
-	m.Retries = int8(b[i])
+	m.Retries = codec.RunAt(b, i, 1).Int8(0)
 	i++
 
-	if present, i = d.Present(b, i, "Owner"); !present {
-		m.Owner = nil
-	} else {
-		if m.Owner == nil {
-			m.Owner = codec.New(&slabs.batchOwnerList, remaining, (len(b)-i)/2)
-		}
+	if present, i = d.Present(b, i, "Owner"); present {
+		m.Owner = codec.New(d, &slabs.Owner, remaining, len(b)-i, 2)
 		i = d.InField(m.Owner.decode(d, b, i, version), "Owner")
 	}
 	return d.UnknownTags(b, i, &m.UnknownTags)
@@ -1010,6 +1007,11 @@ func (m *FetchRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeF
 	return codec.OtherSide(&fetchRequestInfo, version)
 }
 
+// DecodeIn returns an error, like Decode.
+func (m *FetchRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
+	return codec.OtherSide(&fetchRequestInfo, version)
+}
+
 // NewFetchRequestReplicaState returns a FetchRequestReplicaState with all
 // fields set to their defaults.
 func NewFetchRequestReplicaState() *FetchRequestReplicaState {
@@ -1063,13 +1065,13 @@ func (m *FetchRequestForgottenTopic) SetDefaults() { *m = FetchRequestForgottenT
 // encode appends m to b, and records the first error in e.
 func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 21)
-	p := b[len(b)-21:]
-	binary.BigEndian.PutUint32(p, uint32(m.MaxWaitMs))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.MinBytes))
-	binary.BigEndian.PutUint32(p[8:], uint32(m.MaxBytes))
-	p[12] = byte(m.IsolationLevel)
-	binary.BigEndian.PutUint32(p[13:], uint32(m.SessionId))
-	binary.BigEndian.PutUint32(p[17:], uint32(m.SessionEpoch))
+	p := codec.LastRun(b, 21)
+	p.PutInt32(0, m.MaxWaitMs)
+	p.PutInt32(4, m.MinBytes)
+	p.PutInt32(8, m.MaxBytes)
+	p.PutInt8(12, m.IsolationLevel)
+	p.PutInt32(13, m.SessionId)
+	p.PutInt32(17, m.SessionEpoch)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -1081,7 +1083,7 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 	b = codec.AppendCompactLen(b, len(m.ForgottenTopicsData))
 	for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
 		elem := &list[j]
-		b = append(b, elem.TopicId[:]...)
+		b = codec.AppendUUID(b, elem.TopicId)
 		b = codec.AppendCompactInt32s(b, elem.Partitions)
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -1135,27 +1137,27 @@ func (m *FetchRequestReplicaState) isDefault() bool {
 
 func (m *FetchRequestReplicaState) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
-	p := b[len(b)-12:]
-	binary.BigEndian.PutUint32(p, uint32(m.ReplicaId))
-	binary.BigEndian.PutUint64(p[4:], uint64(m.ReplicaEpoch))
+	p := codec.LastRun(b, 12)
+	p.PutInt32(0, m.ReplicaId)
+	p.PutInt64(4, m.ReplicaEpoch)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *FetchRequestTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 32)
-		p := b[len(b)-32:]
-		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
-		binary.BigEndian.PutUint32(p[4:], uint32(elem.CurrentLeaderEpoch))
-		binary.BigEndian.PutUint64(p[8:], uint64(elem.FetchOffset))
-		binary.BigEndian.PutUint32(p[16:], uint32(elem.LastFetchedEpoch))
-		binary.BigEndian.PutUint64(p[20:], uint64(elem.LogStartOffset))
-		binary.BigEndian.PutUint32(p[28:], uint32(elem.PartitionMaxBytes))
+		p := codec.LastRun(b, 32)
+		p.PutInt32(0, elem.Partition)
+		p.PutInt32(4, elem.CurrentLeaderEpoch)
+		p.PutInt64(8, elem.FetchOffset)
+		p.PutInt32(16, elem.LastFetchedEpoch)
+		p.PutInt64(20, elem.LogStartOffset)
+		p.PutInt32(28, elem.PartitionMaxBytes)
 
 		if elem.ReplicaDirectoryId != (kwire.UUID{}) || elem.HighWatermark != 9223372036854775807 || !elem.UnknownTags.IsEmpty() {
 			b = elem.encodeTags(e, b, version)
@@ -1184,12 +1186,12 @@ func (m *FetchRequestPartition) encodeTags(e *codec.Encoder, b []byte, version i
 	var start int
 	if m.ReplicaDirectoryId != (kwire.UUID{}) {
 		b, start = e.BeginTag(b, 0)
-		b = append(b, m.ReplicaDirectoryId[:]...)
+		b = codec.AppendUUID(b, m.ReplicaDirectoryId)
 		b = e.EndTag(b, start)
 	}
 	if m.HighWatermark != 9223372036854775807 {
 		b, start = e.BeginTag(b, 1)
-		b = binary.BigEndian.AppendUint64(b, uint64(m.HighWatermark))
+		b = codec.AppendInt64(b, m.HighWatermark)
 		b = e.EndTag(b, start)
 	}
 	// Unknown tags come last, and must be 2 or higher.
@@ -1278,16 +1280,24 @@ func (m *RequestHeader) Encode(dst []byte, version int16) ([]byte, error) {
 func (m *RequestHeader) EncodedSize(version int16) (int, error) { return codec.EncodedSize(m, version) }
 
 // Decode replaces m with the message in src. See [kwire.Message].
-func (m *RequestHeader) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
+func (m *RequestHeader) Decode(src []byte, version int16) error {
+	return m.DecodeIn(nil, src, version, 0)
+}
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RequestHeader) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *RequestHeader) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&requestHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
+	*m = RequestHeader{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &requestHeaderInfo, version)
 }
@@ -1299,8 +1309,9 @@ func (m *RequestHeader) DecodePrefix(src []byte, version int16, flags kwire.Deco
 		return 0, codec.Unsupported(&requestHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(nil, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
+	*m = RequestHeader{}
 	i := m.decode(&d, src, 0, version)
 	return d.EndPrefix(i, &requestHeaderInfo, version)
 }
@@ -1309,10 +1320,10 @@ func (m *RequestHeader) DecodePrefix(src []byte, version int16, flags kwire.Deco
 func (m *RequestHeader) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 1 { // not flexible
 		b = codec.Extend(b, 8)
-		p := b[len(b)-8:]
-		binary.BigEndian.PutUint16(p, uint16(m.RequestApiKey))
-		binary.BigEndian.PutUint16(p[2:], uint16(m.RequestApiVersion))
-		binary.BigEndian.PutUint32(p[4:], uint32(m.CorrelationId))
+		p := codec.LastRun(b, 8)
+		p.PutInt16(0, m.RequestApiKey)
+		p.PutInt16(2, m.RequestApiVersion)
+		p.PutInt32(4, m.CorrelationId)
 
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ClientId), "ClientId"), m.ClientId)
 		if !m.UnknownTags.IsEmpty() {
@@ -1323,30 +1334,29 @@ func (m *RequestHeader) encode(e *codec.Encoder, b []byte, version int16) []byte
 
 	// From here on, the version is flexible.
 	b = codec.Extend(b, 8)
-	p := b[len(b)-8:]
-	binary.BigEndian.PutUint16(p, uint16(m.RequestApiKey))
-	binary.BigEndian.PutUint16(p[2:], uint16(m.RequestApiVersion))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.CorrelationId))
+	p := codec.LastRun(b, 8)
+	p.PutInt16(0, m.RequestApiKey)
+	p.PutInt16(2, m.RequestApiVersion)
+	p.PutInt32(4, m.CorrelationId)
 
 	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ClientId), "ClientId"), m.ClientId)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *RequestHeader) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	if version <= 1 { // not flexible
 		if len(b)-i < 8 {
 			return d.ShortRun(b, i, "RequestApiKey:2 RequestApiVersion:2 CorrelationId:4")
 		}
-		p := b[i : i+8]
-		m.RequestApiKey = int16(binary.BigEndian.Uint16(p))
-		m.RequestApiVersion = int16(binary.BigEndian.Uint16(p[2:]))
-		m.CorrelationId = int32(binary.BigEndian.Uint32(p[4:]))
+		p := codec.RunAt(b, i, 8)
+		m.RequestApiKey = p.Int16(0)
+		m.RequestApiVersion = p.Int16(2)
+		m.CorrelationId = p.Int32(4)
 		i += 8
 
 		i = d.ClassicNullString(b, i, &m.ClientId, "ClientId")
-		m.UnknownTags = kwire.Tags{}
 		return i
 	}
 
@@ -1354,10 +1364,10 @@ func (m *RequestHeader) decode(d *codec.Decoder, b []byte, i int, version int16)
 	if len(b)-i < 8 {
 		return d.ShortRun(b, i, "RequestApiKey:2 RequestApiVersion:2 CorrelationId:4")
 	}
-	p := b[i : i+8]
-	m.RequestApiKey = int16(binary.BigEndian.Uint16(p))
-	m.RequestApiVersion = int16(binary.BigEndian.Uint16(p[2:]))
-	m.CorrelationId = int32(binary.BigEndian.Uint32(p[4:]))
+	p := codec.RunAt(b, i, 8)
+	m.RequestApiKey = p.Int16(0)
+	m.RequestApiVersion = p.Int16(2)
+	m.CorrelationId = p.Int32(4)
 	i += 8
 
 	i = d.ClassicNullString(b, i, &m.ClientId, "ClientId")
@@ -1417,16 +1427,22 @@ func (m *ResponseHeader) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ResponseHeader) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ResponseHeader) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ResponseHeader) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&responseHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = ResponseHeader{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &responseHeaderInfo, version)
 }
@@ -1438,7 +1454,8 @@ func (m *ResponseHeader) DecodePrefix(src []byte, version int16, flags kwire.Dec
 		return 0, codec.Unsupported(&responseHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(nil, src, flags)
+	*m = ResponseHeader{}
 	i := m.decode(&d, src, 0, version)
 	return d.EndPrefix(i, &responseHeaderInfo, version)
 }
@@ -1446,7 +1463,7 @@ func (m *ResponseHeader) DecodePrefix(src []byte, version int16, flags kwire.Dec
 // encode appends m to b, and records the first error in e.
 func (m *ResponseHeader) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version == 0 { // not flexible
-		b = binary.BigEndian.AppendUint32(b, uint32(m.CorrelationId))
+		b = codec.AppendInt32(b, m.CorrelationId)
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
@@ -1454,21 +1471,20 @@ func (m *ResponseHeader) encode(e *codec.Encoder, b []byte, version int16) []byt
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.CorrelationId))
+	b = codec.AppendInt32(b, m.CorrelationId)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ResponseHeader) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	if version == 0 { // not flexible
 		if len(b)-i < 4 {
 			return d.ShortRun(b, i, "CorrelationId:4")
 		}
-		m.CorrelationId = int32(binary.BigEndian.Uint32(b[i:]))
+		m.CorrelationId = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 
-		m.UnknownTags = kwire.Tags{}
 		return i
 	}
 
@@ -1476,7 +1492,7 @@ func (m *ResponseHeader) decode(d *codec.Decoder, b []byte, i int, version int16
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "CorrelationId:4")
 	}
-	m.CorrelationId = int32(binary.BigEndian.Uint32(b[i:]))
+	m.CorrelationId = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
@@ -1996,18 +2012,24 @@ func (m *StreamsGroupDescribeResponse) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *StreamsGroupDescribeResponse) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *StreamsGroupDescribeResponse) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *StreamsGroupDescribeResponse) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&streamsGroupDescribeResponseInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectShort(src)
 	var slabs streamsGroupDescribeResponseSlabs
+	*m = StreamsGroupDescribeResponse{}
 	i := m.decode(&d, src, 0, version, &slabs)
 	return d.End(src, i, &streamsGroupDescribeResponseInfo, version)
 }
@@ -2207,34 +2229,28 @@ func (m *StreamsGroupDescribeResponseTopologyDescriptionGlobalStore) SetDefaults
 // streamsGroupDescribeResponseSlabs batches the allocations of nested slices.
 // See [codec.Slab].
 type streamsGroupDescribeResponseSlabs struct {
-	int32s                                                         codec.Slab[int32]
-	streamsGroupDescribeResponseEndpointList                       codec.Slab[StreamsGroupDescribeResponseEndpoint]
-	streamsGroupDescribeResponseKeyValueList                       codec.Slab[StreamsGroupDescribeResponseKeyValue]
-	streamsGroupDescribeResponseMemberList                         codec.Slab[StreamsGroupDescribeResponseMember]
-	streamsGroupDescribeResponseSubtopologyList                    codec.Slab[StreamsGroupDescribeResponseSubtopology]
-	streamsGroupDescribeResponseTaskIdsList                        codec.Slab[StreamsGroupDescribeResponseTaskIds]
-	streamsGroupDescribeResponseTaskOffsetList                     codec.Slab[StreamsGroupDescribeResponseTaskOffset]
-	streamsGroupDescribeResponseTopicInfoList                      codec.Slab[StreamsGroupDescribeResponseTopicInfo]
-	streamsGroupDescribeResponseTopologyDescriptionGlobalStoreList codec.Slab[StreamsGroupDescribeResponseTopologyDescriptionGlobalStore]
-	streamsGroupDescribeResponseTopologyDescriptionList            codec.Slab[StreamsGroupDescribeResponseTopologyDescription]
-	streamsGroupDescribeResponseTopologyDescriptionNodeList        codec.Slab[StreamsGroupDescribeResponseTopologyDescriptionNode]
-	streamsGroupDescribeResponseTopologyDescriptionSubtopologyList codec.Slab[StreamsGroupDescribeResponseTopologyDescriptionSubtopology]
-	streamsGroupDescribeResponseTopologyList                       codec.Slab[StreamsGroupDescribeResponseTopology]
-	strings                                                        codec.Slab[string]
+	Endpoint                       codec.Slab[StreamsGroupDescribeResponseEndpoint]
+	KeyValue                       codec.Slab[StreamsGroupDescribeResponseKeyValue]
+	Member                         codec.Slab[StreamsGroupDescribeResponseMember]
+	Subtopology                    codec.Slab[StreamsGroupDescribeResponseSubtopology]
+	TaskIds                        codec.Slab[StreamsGroupDescribeResponseTaskIds]
+	TaskOffset                     codec.Slab[StreamsGroupDescribeResponseTaskOffset]
+	TopicInfo                      codec.Slab[StreamsGroupDescribeResponseTopicInfo]
+	Topology                       codec.Slab[StreamsGroupDescribeResponseTopology]
+	TopologyDescription            codec.Slab[StreamsGroupDescribeResponseTopologyDescription]
+	TopologyDescriptionGlobalStore codec.Slab[StreamsGroupDescribeResponseTopologyDescriptionGlobalStore]
+	TopologyDescriptionNode        codec.Slab[StreamsGroupDescribeResponseTopologyDescriptionNode]
+	TopologyDescriptionSubtopology codec.Slab[StreamsGroupDescribeResponseTopologyDescriptionSubtopology]
+	int32s                         codec.Slab[int32]
+	strings                        codec.Slab[string]
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *StreamsGroupDescribeResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs) int {
 	m.ThrottleTimeMs, i = d.Int32(b, i, "ThrottleTimeMs")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 20, "Groups") // checks that the input has 20+ bytes per element
-	if n > cap(m.Groups) || m.Groups == nil {
-		m.Groups = codec.MakeOuter[StreamsGroupDescribeResponseDescribedGroup](n, &slabs.streamsGroupDescribeResponseMemberList)
-	} else if n > len(m.Groups) {
-		clear(m.Groups[len(m.Groups):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Groups = m.Groups[:n]
+	i = codec.OuterArray(d, b, i, codec.Compact, 20, &m.Groups, &slabs.Member, "Groups")
 	for j := range m.Groups {
 		if i = m.Groups[j].decode(d, b, i, version, slabs, len(m.Groups)-j); i < 0 {
 			return d.InElement(i, "Groups", j)
@@ -2249,7 +2265,7 @@ func (m *StreamsGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b 
 	if len(b)-i < 2 {
 		return d.ShortRun(b, i, "ErrorCode:2")
 	}
-	m.ErrorCode = kerror.Code(binary.BigEndian.Uint16(b[i:]))
+	m.ErrorCode = codec.RunAt(b, i, 2).ErrorCode(0)
 	i += 2
 
 	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
@@ -2259,27 +2275,17 @@ func (m *StreamsGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b 
 	if i < 0 || len(b)-i < 8 {
 		return d.ShortRun(b, i, "GroupEpoch:4 AssignmentEpoch:4")
 	}
-	p := b[i : i+8]
-	m.GroupEpoch = int32(binary.BigEndian.Uint32(p))
-	m.AssignmentEpoch = int32(binary.BigEndian.Uint32(p[4:]))
+	p := codec.RunAt(b, i, 8)
+	m.GroupEpoch = p.Int32(0)
+	m.AssignmentEpoch = p.Int32(4)
 	i += 8
 
-	if present, i = d.Present(b, i, "Topology"); !present {
-		m.Topology = nil
-	} else {
-		if m.Topology == nil {
-			m.Topology = codec.New(&slabs.streamsGroupDescribeResponseTopologyList, remaining, (len(b)-i)/6)
-		}
+	if present, i = d.Present(b, i, "Topology"); present {
+		m.Topology = codec.New(d, &slabs.Topology, remaining, len(b)-i, 6)
 		i = d.InField(m.Topology.decode(d, b, i, version, slabs, remaining), "Topology")
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 28, "Members") // checks that the input has 28+ bytes per element
-	if n > cap(m.Members) || m.Members == nil {
-		m.Members = slabs.streamsGroupDescribeResponseMemberList.Make(n, remaining, (len(b)-i)/28)
-	} else if n > len(m.Members) {
-		clear(m.Members[len(m.Members):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Members = m.Members[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 28, &m.Members, &slabs.Member, remaining, "Members")
 	membersLeft := codec.Groups(remaining, len(m.Members))
 	for j := range m.Members {
 		if i = m.Members[j].decode(d, b, i, version, slabs, membersLeft-j); i < 0 {
@@ -2290,30 +2296,22 @@ func (m *StreamsGroupDescribeResponseDescribedGroup) decode(d *codec.Decoder, b 
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "AuthorizedOperations:4")
 	}
-	m.AuthorizedOperations = int32(binary.BigEndian.Uint32(b[i:]))
+	m.AuthorizedOperations = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	if version >= 1 {
-		if present, i = d.Present(b, i, "TopologyDescription"); !present {
-			m.TopologyDescription = nil
-		} else {
-			if m.TopologyDescription == nil {
-				m.TopologyDescription = codec.New(&slabs.streamsGroupDescribeResponseTopologyDescriptionList, remaining, (len(b)-i)/3)
-			}
+		if present, i = d.Present(b, i, "TopologyDescription"); present {
+			m.TopologyDescription = codec.New(d, &slabs.TopologyDescription, remaining, len(b)-i, 3)
 			i = d.InField(m.TopologyDescription.decode(d, b, i, version, slabs, remaining), "TopologyDescription")
 		}
 
 		if i < 0 || len(b)-i < 1 {
 			return d.ShortRun(b, i, "TopologyDescriptionStatus:1")
 		}
-		m.TopologyDescriptionStatus = int8(b[i])
+		m.TopologyDescriptionStatus = codec.RunAt(b, i, 1).Int8(0)
 		i++
 
 		i = d.CompactNullString(b, i, &m.AssignorName, "AssignorName")
-	} else {
-		m.TopologyDescription = nil
-		m.TopologyDescriptionStatus = 0
-		m.AssignorName = kwire.NullString{}
 	}
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
@@ -2323,20 +2321,10 @@ func (m *StreamsGroupDescribeResponseTopology) decode(d *codec.Decoder, b []byte
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "Epoch:4")
 	}
-	m.Epoch = int32(binary.BigEndian.Uint32(b[i:]))
+	m.Epoch = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact|codec.Nullable, 6, "Subtopologies") // checks that the input has 6+ bytes per element
-	if n < 0 {
-		m.Subtopologies = nil
-	} else {
-		if n > cap(m.Subtopologies) || m.Subtopologies == nil {
-			m.Subtopologies = slabs.streamsGroupDescribeResponseSubtopologyList.Make(n, remaining, (len(b)-i)/6)
-		} else if n > len(m.Subtopologies) {
-			clear(m.Subtopologies[len(m.Subtopologies):n]) // spare elements may alias live ones, so do not reuse their memory
-		}
-		m.Subtopologies = m.Subtopologies[:n]
-	}
+	i = codec.InnerArray(d, b, i, codec.Compact|codec.Nullable, 6, &m.Subtopologies, &slabs.Subtopology, remaining, "Subtopologies")
 	subtopologiesLeft := codec.Groups(remaining, len(m.Subtopologies))
 	for j := range m.Subtopologies {
 		if i = m.Subtopologies[j].decode(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
@@ -2352,13 +2340,7 @@ func (m *StreamsGroupDescribeResponseSubtopology) decode(d *codec.Decoder, b []b
 	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 2*remaining, "SourceTopics")
 	i = d.Strings(b, i, codec.Compact, &m.RepartitionSinkTopics, &slabs.strings, 2*remaining, "RepartitionSinkTopics")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 9, "StateChangelogTopics") // checks that the input has 9+ bytes per element
-	if n > cap(m.StateChangelogTopics) || m.StateChangelogTopics == nil {
-		m.StateChangelogTopics = slabs.streamsGroupDescribeResponseTopicInfoList.Make(n, 2*remaining, (len(b)-i)/9)
-	} else if n > len(m.StateChangelogTopics) {
-		clear(m.StateChangelogTopics[len(m.StateChangelogTopics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.StateChangelogTopics = m.StateChangelogTopics[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 9, &m.StateChangelogTopics, &slabs.TopicInfo, 2*remaining, "StateChangelogTopics")
 	stateChangelogTopicsLeft := codec.Groups(remaining, len(m.StateChangelogTopics))
 	for j := range m.StateChangelogTopics {
 		if i = m.StateChangelogTopics[j].decode(d, b, i, version, slabs, stateChangelogTopicsLeft-j); i < 0 {
@@ -2366,13 +2348,7 @@ func (m *StreamsGroupDescribeResponseSubtopology) decode(d *codec.Decoder, b []b
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 9, "RepartitionSourceTopics") // checks that the input has 9+ bytes per element
-	if n > cap(m.RepartitionSourceTopics) || m.RepartitionSourceTopics == nil {
-		m.RepartitionSourceTopics = slabs.streamsGroupDescribeResponseTopicInfoList.Make(n, 2*remaining, (len(b)-i)/9)
-	} else if n > len(m.RepartitionSourceTopics) {
-		clear(m.RepartitionSourceTopics[len(m.RepartitionSourceTopics):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.RepartitionSourceTopics = m.RepartitionSourceTopics[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 9, &m.RepartitionSourceTopics, &slabs.TopicInfo, 2*remaining, "RepartitionSourceTopics")
 	repartitionSourceTopicsLeft := codec.Groups(remaining, len(m.RepartitionSourceTopics))
 	for j := range m.RepartitionSourceTopics {
 		if i = m.RepartitionSourceTopics[j].decode(d, b, i, version, slabs, repartitionSourceTopicsLeft-j); i < 0 {
@@ -2390,7 +2366,7 @@ func (m *StreamsGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte, 
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "MemberEpoch:4")
 	}
-	m.MemberEpoch = int32(binary.BigEndian.Uint32(b[i:]))
+	m.MemberEpoch = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	i = d.CompactNullString(b, i, &m.InstanceId, "InstanceId")
@@ -2401,46 +2377,30 @@ func (m *StreamsGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte, 
 	if i < 0 || len(b)-i < 4 {
 		return d.ShortRun(b, i, "TopologyEpoch:4")
 	}
-	m.TopologyEpoch = int32(binary.BigEndian.Uint32(b[i:]))
+	m.TopologyEpoch = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	i = d.CompactString(b, i, &m.ProcessId, "ProcessId")
-	if present, i = d.Present(b, i, "UserEndpoint"); !present {
-		m.UserEndpoint = nil
-	} else {
-		if m.UserEndpoint == nil {
-			m.UserEndpoint = codec.New(&slabs.streamsGroupDescribeResponseEndpointList, remaining, (len(b)-i)/4)
-		}
+	if present, i = d.Present(b, i, "UserEndpoint"); present {
+		m.UserEndpoint = codec.New(d, &slabs.Endpoint, remaining, len(b)-i, 4)
 		i = d.InField(m.UserEndpoint.decode(d, b, i, version), "UserEndpoint")
 	}
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ClientTags") // checks that the input has 3+ bytes per element
-	if n > cap(m.ClientTags) || m.ClientTags == nil {
-		m.ClientTags = slabs.streamsGroupDescribeResponseKeyValueList.Make(n, remaining, (len(b)-i)/3)
-	}
-	m.ClientTags = m.ClientTags[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 3, &m.ClientTags, &slabs.KeyValue, remaining, "ClientTags")
 	for j := range m.ClientTags {
 		if i = m.ClientTags[j].decode(d, b, i, version); i < 0 {
 			return d.InElement(i, "ClientTags", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "TaskOffsets") // checks that the input has 14+ bytes per element
-	if n > cap(m.TaskOffsets) || m.TaskOffsets == nil {
-		m.TaskOffsets = slabs.streamsGroupDescribeResponseTaskOffsetList.Make(n, 2*remaining, (len(b)-i)/14)
-	}
-	m.TaskOffsets = m.TaskOffsets[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 14, &m.TaskOffsets, &slabs.TaskOffset, 2*remaining, "TaskOffsets")
 	for j := range m.TaskOffsets {
 		if i = m.TaskOffsets[j].decode(d, b, i, version); i < 0 {
 			return d.InElement(i, "TaskOffsets", j)
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 14, "TaskEndOffsets") // checks that the input has 14+ bytes per element
-	if n > cap(m.TaskEndOffsets) || m.TaskEndOffsets == nil {
-		m.TaskEndOffsets = slabs.streamsGroupDescribeResponseTaskOffsetList.Make(n, 2*remaining, (len(b)-i)/14)
-	}
-	m.TaskEndOffsets = m.TaskEndOffsets[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 14, &m.TaskEndOffsets, &slabs.TaskOffset, 2*remaining, "TaskEndOffsets")
 	for j := range m.TaskEndOffsets {
 		if i = m.TaskEndOffsets[j].decode(d, b, i, version); i < 0 {
 			return d.InElement(i, "TaskEndOffsets", j)
@@ -2457,7 +2417,7 @@ func (m *StreamsGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte, 
 	if i < 0 || len(b)-i < 1 {
 		return d.ShortRun(b, i, "IsClassic:1")
 	}
-	m.IsClassic = b[i] != 0
+	m.IsClassic = codec.RunAt(b, i, 1).Bool(0)
 	i++
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
@@ -2469,7 +2429,7 @@ func (m *StreamsGroupDescribeResponseEndpoint) decode(d *codec.Decoder, b []byte
 	if i < 0 || len(b)-i < 2 {
 		return d.ShortRun(b, i, "Port:2")
 	}
-	m.Port = binary.BigEndian.Uint16(b[i:])
+	m.Port = codec.RunAt(b, i, 2).Uint16(0)
 	i += 2
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
@@ -2481,22 +2441,16 @@ func (m *StreamsGroupDescribeResponseTaskOffset) decode(d *codec.Decoder, b []by
 	if i < 0 || len(b)-i < 12 {
 		return d.ShortRun(b, i, "Partition:4 Offset:8")
 	}
-	p := b[i : i+12]
-	m.Partition = int32(binary.BigEndian.Uint32(p))
-	m.Offset = int64(binary.BigEndian.Uint64(p[4:]))
+	p := codec.RunAt(b, i, 12)
+	m.Partition = p.Int32(0)
+	m.Offset = p.Int64(4)
 	i += 12
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *StreamsGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "ActiveTasks") // checks that the input has 3+ bytes per element
-	if n > cap(m.ActiveTasks) || m.ActiveTasks == nil {
-		m.ActiveTasks = slabs.streamsGroupDescribeResponseTaskIdsList.Make(n, 3*remaining, (len(b)-i)/3)
-	} else if n > len(m.ActiveTasks) {
-		clear(m.ActiveTasks[len(m.ActiveTasks):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.ActiveTasks = m.ActiveTasks[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.ActiveTasks, &slabs.TaskIds, 3*remaining, "ActiveTasks")
 	activeTasksLeft := codec.Groups(remaining, len(m.ActiveTasks))
 	for j := range m.ActiveTasks {
 		if i = m.ActiveTasks[j].decode(d, b, i, version, slabs, activeTasksLeft-j); i < 0 {
@@ -2504,13 +2458,7 @@ func (m *StreamsGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []by
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "StandbyTasks") // checks that the input has 3+ bytes per element
-	if n > cap(m.StandbyTasks) || m.StandbyTasks == nil {
-		m.StandbyTasks = slabs.streamsGroupDescribeResponseTaskIdsList.Make(n, 3*remaining, (len(b)-i)/3)
-	} else if n > len(m.StandbyTasks) {
-		clear(m.StandbyTasks[len(m.StandbyTasks):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.StandbyTasks = m.StandbyTasks[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.StandbyTasks, &slabs.TaskIds, 3*remaining, "StandbyTasks")
 	standbyTasksLeft := codec.Groups(remaining, len(m.StandbyTasks))
 	for j := range m.StandbyTasks {
 		if i = m.StandbyTasks[j].decode(d, b, i, version, slabs, standbyTasksLeft-j); i < 0 {
@@ -2518,13 +2466,7 @@ func (m *StreamsGroupDescribeResponseAssignment) decode(d *codec.Decoder, b []by
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 3, "WarmupTasks") // checks that the input has 3+ bytes per element
-	if n > cap(m.WarmupTasks) || m.WarmupTasks == nil {
-		m.WarmupTasks = slabs.streamsGroupDescribeResponseTaskIdsList.Make(n, 3*remaining, (len(b)-i)/3)
-	} else if n > len(m.WarmupTasks) {
-		clear(m.WarmupTasks[len(m.WarmupTasks):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.WarmupTasks = m.WarmupTasks[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.WarmupTasks, &slabs.TaskIds, 3*remaining, "WarmupTasks")
 	warmupTasksLeft := codec.Groups(remaining, len(m.WarmupTasks))
 	for j := range m.WarmupTasks {
 		if i = m.WarmupTasks[j].decode(d, b, i, version, slabs, warmupTasksLeft-j); i < 0 {
@@ -2553,16 +2495,12 @@ func (m *StreamsGroupDescribeResponseTopicInfo) decode(d *codec.Decoder, b []byt
 	if i < 0 || len(b)-i < 6 {
 		return d.ShortRun(b, i, "Partitions:4 ReplicationFactor:2")
 	}
-	p := b[i : i+6]
-	m.Partitions = int32(binary.BigEndian.Uint32(p))
-	m.ReplicationFactor = int16(binary.BigEndian.Uint16(p[4:]))
+	p := codec.RunAt(b, i, 6)
+	m.Partitions = p.Int32(0)
+	m.ReplicationFactor = p.Int16(4)
 	i += 6
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "TopicConfigs") // checks that the input has 3+ bytes per element
-	if n > cap(m.TopicConfigs) || m.TopicConfigs == nil {
-		m.TopicConfigs = slabs.streamsGroupDescribeResponseKeyValueList.Make(n, remaining, (len(b)-i)/3)
-	}
-	m.TopicConfigs = m.TopicConfigs[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 3, &m.TopicConfigs, &slabs.KeyValue, remaining, "TopicConfigs")
 	for j := range m.TopicConfigs {
 		if i = m.TopicConfigs[j].decode(d, b, i, version); i < 0 {
 			return d.InElement(i, "TopicConfigs", j)
@@ -2573,13 +2511,7 @@ func (m *StreamsGroupDescribeResponseTopicInfo) decode(d *codec.Decoder, b []byt
 }
 
 func (m *StreamsGroupDescribeResponseTopologyDescription) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 3, "Subtopologies") // checks that the input has 3+ bytes per element
-	if n > cap(m.Subtopologies) || m.Subtopologies == nil {
-		m.Subtopologies = slabs.streamsGroupDescribeResponseTopologyDescriptionSubtopologyList.Make(n, remaining, (len(b)-i)/3)
-	} else if n > len(m.Subtopologies) {
-		clear(m.Subtopologies[len(m.Subtopologies):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Subtopologies = m.Subtopologies[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.Subtopologies, &slabs.TopologyDescriptionSubtopology, remaining, "Subtopologies")
 	subtopologiesLeft := codec.Groups(remaining, len(m.Subtopologies))
 	for j := range m.Subtopologies {
 		if i = m.Subtopologies[j].decode(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
@@ -2587,13 +2519,7 @@ func (m *StreamsGroupDescribeResponseTopologyDescription) decode(d *codec.Decode
 		}
 	}
 
-	n, i = d.CompactArrayLen(b, i, codec.Compact, 15, "GlobalStores") // checks that the input has 15+ bytes per element
-	if n > cap(m.GlobalStores) || m.GlobalStores == nil {
-		m.GlobalStores = slabs.streamsGroupDescribeResponseTopologyDescriptionGlobalStoreList.Make(n, remaining, (len(b)-i)/15)
-	} else if n > len(m.GlobalStores) {
-		clear(m.GlobalStores[len(m.GlobalStores):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.GlobalStores = m.GlobalStores[:n]
+	i = codec.InnerArray(d, b, i, codec.Compact, 15, &m.GlobalStores, &slabs.TopologyDescriptionGlobalStore, remaining, "GlobalStores")
 	globalStoresLeft := codec.Groups(remaining, len(m.GlobalStores))
 	for j := range m.GlobalStores {
 		if i = m.GlobalStores[j].decode(d, b, i, version, slabs, globalStoresLeft-j); i < 0 {
@@ -2607,13 +2533,7 @@ func (m *StreamsGroupDescribeResponseTopologyDescription) decode(d *codec.Decode
 func (m *StreamsGroupDescribeResponseTopologyDescriptionSubtopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
 	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
 
-	n, i := d.CompactArrayLen(b, i, codec.Compact, 7, "Nodes") // checks that the input has 7+ bytes per element
-	if n > cap(m.Nodes) || m.Nodes == nil {
-		m.Nodes = slabs.streamsGroupDescribeResponseTopologyDescriptionNodeList.Make(n, remaining, (len(b)-i)/7)
-	} else if n > len(m.Nodes) {
-		clear(m.Nodes[len(m.Nodes):n]) // spare elements may alias live ones, so do not reuse their memory
-	}
-	m.Nodes = m.Nodes[:n]
+	i = codec.SparseArray(d, b, i, codec.Compact, 7, &m.Nodes, &slabs.TopologyDescriptionNode, remaining, "Nodes")
 	nodesLeft := codec.Groups(remaining, len(m.Nodes))
 	for j := range m.Nodes {
 		if i = m.Nodes[j].decode(d, b, i, version, slabs, nodesLeft-j); i < 0 {
@@ -2630,7 +2550,7 @@ func (m *StreamsGroupDescribeResponseTopologyDescriptionNode) decode(d *codec.De
 	if i < 0 || len(b)-i < 1 {
 		return d.ShortRun(b, i, "NodeType:1")
 	}
-	m.NodeType = int8(b[i])
+	m.NodeType = codec.RunAt(b, i, 1).Int8(0)
 	i++
 
 	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 3*remaining, "SourceTopics")
