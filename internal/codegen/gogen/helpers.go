@@ -6,6 +6,7 @@ package gogen
 //	a getter or a Find method
 //	New of a nested struct
 //	SetDefaults of a nested struct, if it only zeroes; without it, getters do not call it
+//	a printer, such as Format; see [gotype.Printers]
 //	SplitRequest
 
 import (
@@ -46,6 +47,9 @@ func structHelpers(m *model.Message, types *gotype.Types, s *model.Struct) []str
 		if gotype.IsPointer(f) {
 			names = append(names, typ+"."+gotype.GetterName(s, f))
 		}
+	}
+	for _, printer := range gotype.Printers(m, s) {
+		names = append(names, typ+"."+printer)
 	}
 	for _, find := range types.Finders(s) {
 		names = append(names, typ+"."+find.Name)

@@ -1999,6 +1999,9 @@ func (*StreamsGroupDescribeResponse) Info() kwire.Info { return streamsGroupDesc
 // SetDefaults sets all fields to their defaults.
 func (m *StreamsGroupDescribeResponse) SetDefaults() { *m = StreamsGroupDescribeResponse{} }
 
+// LogValue returns m without its secrets, for package slog.
+func (m *StreamsGroupDescribeResponse) LogValue() codec.LogValue { return codec.Log(m) }
+
 // Encode returns an error, because this package was generated for the side that
 // only decodes the message.
 func (m *StreamsGroupDescribeResponse) Encode(dst []byte, version int16) ([]byte, error) {
@@ -2165,6 +2168,12 @@ func NewStreamsGroupDescribeResponseKeyValue() *StreamsGroupDescribeResponseKeyV
 // SetDefaults sets all fields to their defaults.
 func (m *StreamsGroupDescribeResponseKeyValue) SetDefaults() {
 	*m = StreamsGroupDescribeResponseKeyValue{}
+}
+
+// Format prints m without its secrets, for package fmt.
+func (m StreamsGroupDescribeResponseKeyValue) Format(f codec.FormatState, verb rune) {
+	type fields StreamsGroupDescribeResponseKeyValue
+	codec.Format(f, verb, "StreamsGroupDescribeResponseKeyValue", fields(m))
 }
 
 // NewStreamsGroupDescribeResponseTopicInfo returns a
