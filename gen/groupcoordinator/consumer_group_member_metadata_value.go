@@ -274,7 +274,7 @@ func (m *ConsumerGroupMemberMetadataValue) decode(d *codec.Decoder, b []byte, i 
 	m.RebalanceTimeoutMs, i = d.Int32(b, i, "RebalanceTimeoutMs")
 	i = d.CompactNullString(b, i, &m.ServerAssignor, "ServerAssignor")
 
-	m.ClassicMemberMetadata = new(ConsumerGroupMemberMetadataValueClassicMemberMetadata)
+	m.ClassicMemberMetadata = codec.NewAlone[ConsumerGroupMemberMetadataValueClassicMemberMetadata](d)
 	if codec.NoTags(b, i) {
 		return i + 1 // skip the tag count, 0
 	}

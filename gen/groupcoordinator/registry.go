@@ -18,57 +18,53 @@ const _ = codec.Generation6
 // [kwire.ErrUnknownKey] if there is none, or [kwire.ErrUnsupportedVersion] if
 // all its versions have been removed.
 func NewCoordinatorKey(key int16) (kwire.Message, error) {
-	var m kwire.Message
 	switch key {
 	case 0:
-		m = new(LegacyOffsetCommitKey)
+		return NewLegacyOffsetCommitKey(), nil
 	case 1:
-		m = new(OffsetCommitKey)
+		return NewOffsetCommitKey(), nil
 	case 2:
-		m = new(GroupMetadataKey)
+		return NewGroupMetadataKey(), nil
 	case 3:
-		m = new(ConsumerGroupMetadataKey)
+		return NewConsumerGroupMetadataKey(), nil
 	case 4:
-		m = new(ConsumerGroupPartitionMetadataKey)
+		return NewConsumerGroupPartitionMetadataKey(), nil
 	case 5:
-		m = new(ConsumerGroupMemberMetadataKey)
+		return NewConsumerGroupMemberMetadataKey(), nil
 	case 6:
-		m = new(ConsumerGroupTargetAssignmentMetadataKey)
+		return NewConsumerGroupTargetAssignmentMetadataKey(), nil
 	case 7:
-		m = new(ConsumerGroupTargetAssignmentMemberKey)
+		return NewConsumerGroupTargetAssignmentMemberKey(), nil
 	case 8:
-		m = new(ConsumerGroupCurrentMemberAssignmentKey)
+		return NewConsumerGroupCurrentMemberAssignmentKey(), nil
 	case 10:
-		m = new(ShareGroupMemberMetadataKey)
+		return NewShareGroupMemberMetadataKey(), nil
 	case 11:
-		m = new(ShareGroupMetadataKey)
+		return NewShareGroupMetadataKey(), nil
 	case 12:
-		m = new(ShareGroupTargetAssignmentMetadataKey)
+		return NewShareGroupTargetAssignmentMetadataKey(), nil
 	case 13:
-		m = new(ShareGroupTargetAssignmentMemberKey)
+		return NewShareGroupTargetAssignmentMemberKey(), nil
 	case 14:
-		m = new(ShareGroupCurrentMemberAssignmentKey)
+		return NewShareGroupCurrentMemberAssignmentKey(), nil
 	case 15:
-		m = new(ShareGroupStatePartitionMetadataKey)
+		return NewShareGroupStatePartitionMetadataKey(), nil
 	case 16:
-		m = new(ConsumerGroupRegularExpressionKey)
+		return NewConsumerGroupRegularExpressionKey(), nil
 	case 17:
-		m = new(StreamsGroupMetadataKey)
+		return NewStreamsGroupMetadataKey(), nil
 	case 19:
-		m = new(StreamsGroupMemberMetadataKey)
+		return NewStreamsGroupMemberMetadataKey(), nil
 	case 20:
-		m = new(StreamsGroupTargetAssignmentMetadataKey)
+		return NewStreamsGroupTargetAssignmentMetadataKey(), nil
 	case 21:
-		m = new(StreamsGroupTargetAssignmentMemberKey)
+		return NewStreamsGroupTargetAssignmentMemberKey(), nil
 	case 22:
-		m = new(StreamsGroupCurrentMemberAssignmentKey)
+		return NewStreamsGroupCurrentMemberAssignmentKey(), nil
 	case 23:
-		m = new(StreamsGroupTopologyKey)
-	default:
-		return nil, codec.UnknownKey("key of a coordinator record", int16(key))
+		return NewStreamsGroupTopologyKey(), nil
 	}
-	m.SetDefaults()
-	return m, nil
+	return nil, codec.UnknownKey("key of a coordinator record", int16(key))
 }
 
 // NewCoordinatorValue returns a new value of a coordinator record with the
@@ -76,155 +72,147 @@ func NewCoordinatorKey(key int16) (kwire.Message, error) {
 // [kwire.ErrUnknownKey] if there is none, or [kwire.ErrUnsupportedVersion] if
 // all its versions have been removed.
 func NewCoordinatorValue(key int16) (kwire.Message, error) {
-	var m kwire.Message
 	switch key {
 	case 0:
-		m = new(LegacyOffsetCommitValue)
+		return NewLegacyOffsetCommitValue(), nil
 	case 1:
-		m = new(OffsetCommitValue)
+		return NewOffsetCommitValue(), nil
 	case 2:
-		m = new(GroupMetadataValue)
+		return NewGroupMetadataValue(), nil
 	case 3:
-		m = new(ConsumerGroupMetadataValue)
+		return NewConsumerGroupMetadataValue(), nil
 	case 4:
-		m = new(ConsumerGroupPartitionMetadataValue)
+		return NewConsumerGroupPartitionMetadataValue(), nil
 	case 5:
-		m = new(ConsumerGroupMemberMetadataValue)
+		return NewConsumerGroupMemberMetadataValue(), nil
 	case 6:
-		m = new(ConsumerGroupTargetAssignmentMetadataValue)
+		return NewConsumerGroupTargetAssignmentMetadataValue(), nil
 	case 7:
-		m = new(ConsumerGroupTargetAssignmentMemberValue)
+		return NewConsumerGroupTargetAssignmentMemberValue(), nil
 	case 8:
-		m = new(ConsumerGroupCurrentMemberAssignmentValue)
+		return NewConsumerGroupCurrentMemberAssignmentValue(), nil
 	case 10:
-		m = new(ShareGroupMemberMetadataValue)
+		return NewShareGroupMemberMetadataValue(), nil
 	case 11:
-		m = new(ShareGroupMetadataValue)
+		return NewShareGroupMetadataValue(), nil
 	case 12:
-		m = new(ShareGroupTargetAssignmentMetadataValue)
+		return NewShareGroupTargetAssignmentMetadataValue(), nil
 	case 13:
-		m = new(ShareGroupTargetAssignmentMemberValue)
+		return NewShareGroupTargetAssignmentMemberValue(), nil
 	case 14:
-		m = new(ShareGroupCurrentMemberAssignmentValue)
+		return NewShareGroupCurrentMemberAssignmentValue(), nil
 	case 15:
-		m = new(ShareGroupStatePartitionMetadataValue)
+		return NewShareGroupStatePartitionMetadataValue(), nil
 	case 16:
-		m = new(ConsumerGroupRegularExpressionValue)
+		return NewConsumerGroupRegularExpressionValue(), nil
 	case 17:
-		m = new(StreamsGroupMetadataValue)
+		return NewStreamsGroupMetadataValue(), nil
 	case 19:
-		m = new(StreamsGroupMemberMetadataValue)
+		return NewStreamsGroupMemberMetadataValue(), nil
 	case 20:
-		m = new(StreamsGroupTargetAssignmentMetadataValue)
+		return NewStreamsGroupTargetAssignmentMetadataValue(), nil
 	case 21:
-		m = new(StreamsGroupTargetAssignmentMemberValue)
+		return NewStreamsGroupTargetAssignmentMemberValue(), nil
 	case 22:
-		m = new(StreamsGroupCurrentMemberAssignmentValue)
+		return NewStreamsGroupCurrentMemberAssignmentValue(), nil
 	case 23:
-		m = new(StreamsGroupTopologyValue)
-	default:
-		return nil, codec.UnknownKey("value of a coordinator record", int16(key))
+		return NewStreamsGroupTopologyValue(), nil
 	}
-	m.SetDefaults()
-	return m, nil
+	return nil, codec.UnknownKey("value of a coordinator record", int16(key))
 }
 
 // NewMessage returns a new message, given its name in the schemas, with all
 // fields set to their defaults. If there is none, it returns nil.
 func NewMessage(name string) kwire.Message {
-	var m kwire.Message
 	switch name {
 	case "ConsumerGroupCurrentMemberAssignmentKey":
-		m = new(ConsumerGroupCurrentMemberAssignmentKey)
+		return NewConsumerGroupCurrentMemberAssignmentKey()
 	case "ConsumerGroupCurrentMemberAssignmentValue":
-		m = new(ConsumerGroupCurrentMemberAssignmentValue)
+		return NewConsumerGroupCurrentMemberAssignmentValue()
 	case "ConsumerGroupMemberMetadataKey":
-		m = new(ConsumerGroupMemberMetadataKey)
+		return NewConsumerGroupMemberMetadataKey()
 	case "ConsumerGroupMemberMetadataValue":
-		m = new(ConsumerGroupMemberMetadataValue)
+		return NewConsumerGroupMemberMetadataValue()
 	case "ConsumerGroupMetadataKey":
-		m = new(ConsumerGroupMetadataKey)
+		return NewConsumerGroupMetadataKey()
 	case "ConsumerGroupMetadataValue":
-		m = new(ConsumerGroupMetadataValue)
+		return NewConsumerGroupMetadataValue()
 	case "ConsumerGroupPartitionMetadataKey":
-		m = new(ConsumerGroupPartitionMetadataKey)
+		return NewConsumerGroupPartitionMetadataKey()
 	case "ConsumerGroupPartitionMetadataValue":
-		m = new(ConsumerGroupPartitionMetadataValue)
+		return NewConsumerGroupPartitionMetadataValue()
 	case "ConsumerGroupRegularExpressionKey":
-		m = new(ConsumerGroupRegularExpressionKey)
+		return NewConsumerGroupRegularExpressionKey()
 	case "ConsumerGroupRegularExpressionValue":
-		m = new(ConsumerGroupRegularExpressionValue)
+		return NewConsumerGroupRegularExpressionValue()
 	case "ConsumerGroupTargetAssignmentMemberKey":
-		m = new(ConsumerGroupTargetAssignmentMemberKey)
+		return NewConsumerGroupTargetAssignmentMemberKey()
 	case "ConsumerGroupTargetAssignmentMemberValue":
-		m = new(ConsumerGroupTargetAssignmentMemberValue)
+		return NewConsumerGroupTargetAssignmentMemberValue()
 	case "ConsumerGroupTargetAssignmentMetadataKey":
-		m = new(ConsumerGroupTargetAssignmentMetadataKey)
+		return NewConsumerGroupTargetAssignmentMetadataKey()
 	case "ConsumerGroupTargetAssignmentMetadataValue":
-		m = new(ConsumerGroupTargetAssignmentMetadataValue)
+		return NewConsumerGroupTargetAssignmentMetadataValue()
 	case "GroupMetadataKey":
-		m = new(GroupMetadataKey)
+		return NewGroupMetadataKey()
 	case "GroupMetadataValue":
-		m = new(GroupMetadataValue)
+		return NewGroupMetadataValue()
 	case "LegacyOffsetCommitKey":
-		m = new(LegacyOffsetCommitKey)
+		return NewLegacyOffsetCommitKey()
 	case "LegacyOffsetCommitValue":
-		m = new(LegacyOffsetCommitValue)
+		return NewLegacyOffsetCommitValue()
 	case "OffsetCommitKey":
-		m = new(OffsetCommitKey)
+		return NewOffsetCommitKey()
 	case "OffsetCommitValue":
-		m = new(OffsetCommitValue)
+		return NewOffsetCommitValue()
 	case "ShareGroupCurrentMemberAssignmentKey":
-		m = new(ShareGroupCurrentMemberAssignmentKey)
+		return NewShareGroupCurrentMemberAssignmentKey()
 	case "ShareGroupCurrentMemberAssignmentValue":
-		m = new(ShareGroupCurrentMemberAssignmentValue)
+		return NewShareGroupCurrentMemberAssignmentValue()
 	case "ShareGroupMemberMetadataKey":
-		m = new(ShareGroupMemberMetadataKey)
+		return NewShareGroupMemberMetadataKey()
 	case "ShareGroupMemberMetadataValue":
-		m = new(ShareGroupMemberMetadataValue)
+		return NewShareGroupMemberMetadataValue()
 	case "ShareGroupMetadataKey":
-		m = new(ShareGroupMetadataKey)
+		return NewShareGroupMetadataKey()
 	case "ShareGroupMetadataValue":
-		m = new(ShareGroupMetadataValue)
+		return NewShareGroupMetadataValue()
 	case "ShareGroupStatePartitionMetadataKey":
-		m = new(ShareGroupStatePartitionMetadataKey)
+		return NewShareGroupStatePartitionMetadataKey()
 	case "ShareGroupStatePartitionMetadataValue":
-		m = new(ShareGroupStatePartitionMetadataValue)
+		return NewShareGroupStatePartitionMetadataValue()
 	case "ShareGroupTargetAssignmentMemberKey":
-		m = new(ShareGroupTargetAssignmentMemberKey)
+		return NewShareGroupTargetAssignmentMemberKey()
 	case "ShareGroupTargetAssignmentMemberValue":
-		m = new(ShareGroupTargetAssignmentMemberValue)
+		return NewShareGroupTargetAssignmentMemberValue()
 	case "ShareGroupTargetAssignmentMetadataKey":
-		m = new(ShareGroupTargetAssignmentMetadataKey)
+		return NewShareGroupTargetAssignmentMetadataKey()
 	case "ShareGroupTargetAssignmentMetadataValue":
-		m = new(ShareGroupTargetAssignmentMetadataValue)
+		return NewShareGroupTargetAssignmentMetadataValue()
 	case "StreamsGroupCurrentMemberAssignmentKey":
-		m = new(StreamsGroupCurrentMemberAssignmentKey)
+		return NewStreamsGroupCurrentMemberAssignmentKey()
 	case "StreamsGroupCurrentMemberAssignmentValue":
-		m = new(StreamsGroupCurrentMemberAssignmentValue)
+		return NewStreamsGroupCurrentMemberAssignmentValue()
 	case "StreamsGroupMemberMetadataKey":
-		m = new(StreamsGroupMemberMetadataKey)
+		return NewStreamsGroupMemberMetadataKey()
 	case "StreamsGroupMemberMetadataValue":
-		m = new(StreamsGroupMemberMetadataValue)
+		return NewStreamsGroupMemberMetadataValue()
 	case "StreamsGroupMetadataKey":
-		m = new(StreamsGroupMetadataKey)
+		return NewStreamsGroupMetadataKey()
 	case "StreamsGroupMetadataValue":
-		m = new(StreamsGroupMetadataValue)
+		return NewStreamsGroupMetadataValue()
 	case "StreamsGroupTargetAssignmentMemberKey":
-		m = new(StreamsGroupTargetAssignmentMemberKey)
+		return NewStreamsGroupTargetAssignmentMemberKey()
 	case "StreamsGroupTargetAssignmentMemberValue":
-		m = new(StreamsGroupTargetAssignmentMemberValue)
+		return NewStreamsGroupTargetAssignmentMemberValue()
 	case "StreamsGroupTargetAssignmentMetadataKey":
-		m = new(StreamsGroupTargetAssignmentMetadataKey)
+		return NewStreamsGroupTargetAssignmentMetadataKey()
 	case "StreamsGroupTargetAssignmentMetadataValue":
-		m = new(StreamsGroupTargetAssignmentMetadataValue)
+		return NewStreamsGroupTargetAssignmentMetadataValue()
 	case "StreamsGroupTopologyKey":
-		m = new(StreamsGroupTopologyKey)
+		return NewStreamsGroupTopologyKey()
 	case "StreamsGroupTopologyValue":
-		m = new(StreamsGroupTopologyValue)
-	default:
-		return nil
+		return NewStreamsGroupTopologyValue()
 	}
-	m.SetDefaults()
-	return m
+	return nil
 }

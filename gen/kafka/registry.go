@@ -419,16 +419,15 @@ func (k Key) String() string {
 // their defaults. The error is [kwire.ErrUnknownKey] if there is none, or
 // [kwire.ErrUnsupportedVersion] if all its versions have been removed.
 func NewRequest(key Key) (kwire.Message, error) {
-	var m kwire.Message
 	switch key {
 	case KeyProduce:
-		m = new(ProduceRequest)
+		return NewProduceRequest(), nil
 	case KeyFetch:
-		m = new(FetchRequest)
+		return NewFetchRequest(), nil
 	case KeyListOffsets:
-		m = new(ListOffsetsRequest)
+		return NewListOffsetsRequest(), nil
 	case KeyMetadata:
-		m = new(MetadataRequest)
+		return NewMetadataRequest(), nil
 	case KeyLeaderAndIsr:
 		return nil, codec.NoVersionLeft("LeaderAndIsrRequest", 4)
 	case KeyStopReplica:
@@ -438,200 +437,196 @@ func NewRequest(key Key) (kwire.Message, error) {
 	case KeyControlledShutdown:
 		return nil, codec.NoVersionLeft("ControlledShutdownRequest", 7)
 	case KeyOffsetCommit:
-		m = new(OffsetCommitRequest)
+		return NewOffsetCommitRequest(), nil
 	case KeyOffsetFetch:
-		m = new(OffsetFetchRequest)
+		return NewOffsetFetchRequest(), nil
 	case KeyFindCoordinator:
-		m = new(FindCoordinatorRequest)
+		return NewFindCoordinatorRequest(), nil
 	case KeyJoinGroup:
-		m = new(JoinGroupRequest)
+		return NewJoinGroupRequest(), nil
 	case KeyHeartbeat:
-		m = new(HeartbeatRequest)
+		return NewHeartbeatRequest(), nil
 	case KeyLeaveGroup:
-		m = new(LeaveGroupRequest)
+		return NewLeaveGroupRequest(), nil
 	case KeySyncGroup:
-		m = new(SyncGroupRequest)
+		return NewSyncGroupRequest(), nil
 	case KeyDescribeGroups:
-		m = new(DescribeGroupsRequest)
+		return NewDescribeGroupsRequest(), nil
 	case KeyListGroups:
-		m = new(ListGroupsRequest)
+		return NewListGroupsRequest(), nil
 	case KeySaslHandshake:
-		m = new(SaslHandshakeRequest)
+		return NewSaslHandshakeRequest(), nil
 	case KeyApiVersions:
-		m = new(ApiVersionsRequest)
+		return NewApiVersionsRequest(), nil
 	case KeyCreateTopics:
-		m = new(CreateTopicsRequest)
+		return NewCreateTopicsRequest(), nil
 	case KeyDeleteTopics:
-		m = new(DeleteTopicsRequest)
+		return NewDeleteTopicsRequest(), nil
 	case KeyDeleteRecords:
-		m = new(DeleteRecordsRequest)
+		return NewDeleteRecordsRequest(), nil
 	case KeyInitProducerId:
-		m = new(InitProducerIdRequest)
+		return NewInitProducerIdRequest(), nil
 	case KeyOffsetForLeaderEpoch:
-		m = new(OffsetForLeaderEpochRequest)
+		return NewOffsetForLeaderEpochRequest(), nil
 	case KeyAddPartitionsToTxn:
-		m = new(AddPartitionsToTxnRequest)
+		return NewAddPartitionsToTxnRequest(), nil
 	case KeyAddOffsetsToTxn:
-		m = new(AddOffsetsToTxnRequest)
+		return NewAddOffsetsToTxnRequest(), nil
 	case KeyEndTxn:
-		m = new(EndTxnRequest)
+		return NewEndTxnRequest(), nil
 	case KeyWriteTxnMarkers:
-		m = new(WriteTxnMarkersRequest)
+		return NewWriteTxnMarkersRequest(), nil
 	case KeyTxnOffsetCommit:
-		m = new(TxnOffsetCommitRequest)
+		return NewTxnOffsetCommitRequest(), nil
 	case KeyDescribeAcls:
-		m = new(DescribeAclsRequest)
+		return NewDescribeAclsRequest(), nil
 	case KeyCreateAcls:
-		m = new(CreateAclsRequest)
+		return NewCreateAclsRequest(), nil
 	case KeyDeleteAcls:
-		m = new(DeleteAclsRequest)
+		return NewDeleteAclsRequest(), nil
 	case KeyDescribeConfigs:
-		m = new(DescribeConfigsRequest)
+		return NewDescribeConfigsRequest(), nil
 	case KeyAlterConfigs:
-		m = new(AlterConfigsRequest)
+		return NewAlterConfigsRequest(), nil
 	case KeyAlterReplicaLogDirs:
-		m = new(AlterReplicaLogDirsRequest)
+		return NewAlterReplicaLogDirsRequest(), nil
 	case KeyDescribeLogDirs:
-		m = new(DescribeLogDirsRequest)
+		return NewDescribeLogDirsRequest(), nil
 	case KeySaslAuthenticate:
-		m = new(SaslAuthenticateRequest)
+		return NewSaslAuthenticateRequest(), nil
 	case KeyCreatePartitions:
-		m = new(CreatePartitionsRequest)
+		return NewCreatePartitionsRequest(), nil
 	case KeyCreateDelegationToken:
-		m = new(CreateDelegationTokenRequest)
+		return NewCreateDelegationTokenRequest(), nil
 	case KeyRenewDelegationToken:
-		m = new(RenewDelegationTokenRequest)
+		return NewRenewDelegationTokenRequest(), nil
 	case KeyExpireDelegationToken:
-		m = new(ExpireDelegationTokenRequest)
+		return NewExpireDelegationTokenRequest(), nil
 	case KeyDescribeDelegationToken:
-		m = new(DescribeDelegationTokenRequest)
+		return NewDescribeDelegationTokenRequest(), nil
 	case KeyDeleteGroups:
-		m = new(DeleteGroupsRequest)
+		return NewDeleteGroupsRequest(), nil
 	case KeyElectLeaders:
-		m = new(ElectLeadersRequest)
+		return NewElectLeadersRequest(), nil
 	case KeyIncrementalAlterConfigs:
-		m = new(IncrementalAlterConfigsRequest)
+		return NewIncrementalAlterConfigsRequest(), nil
 	case KeyAlterPartitionReassignments:
-		m = new(AlterPartitionReassignmentsRequest)
+		return NewAlterPartitionReassignmentsRequest(), nil
 	case KeyListPartitionReassignments:
-		m = new(ListPartitionReassignmentsRequest)
+		return NewListPartitionReassignmentsRequest(), nil
 	case KeyOffsetDelete:
-		m = new(OffsetDeleteRequest)
+		return NewOffsetDeleteRequest(), nil
 	case KeyDescribeClientQuotas:
-		m = new(DescribeClientQuotasRequest)
+		return NewDescribeClientQuotasRequest(), nil
 	case KeyAlterClientQuotas:
-		m = new(AlterClientQuotasRequest)
+		return NewAlterClientQuotasRequest(), nil
 	case KeyDescribeUserScramCredentials:
-		m = new(DescribeUserScramCredentialsRequest)
+		return NewDescribeUserScramCredentialsRequest(), nil
 	case KeyAlterUserScramCredentials:
-		m = new(AlterUserScramCredentialsRequest)
+		return NewAlterUserScramCredentialsRequest(), nil
 	case KeyVote:
-		m = new(VoteRequest)
+		return NewVoteRequest(), nil
 	case KeyBeginQuorumEpoch:
-		m = new(BeginQuorumEpochRequest)
+		return NewBeginQuorumEpochRequest(), nil
 	case KeyEndQuorumEpoch:
-		m = new(EndQuorumEpochRequest)
+		return NewEndQuorumEpochRequest(), nil
 	case KeyDescribeQuorum:
-		m = new(DescribeQuorumRequest)
+		return NewDescribeQuorumRequest(), nil
 	case KeyAlterPartition:
-		m = new(AlterPartitionRequest)
+		return NewAlterPartitionRequest(), nil
 	case KeyUpdateFeatures:
-		m = new(UpdateFeaturesRequest)
+		return NewUpdateFeaturesRequest(), nil
 	case KeyEnvelope:
-		m = new(EnvelopeRequest)
+		return NewEnvelopeRequest(), nil
 	case KeyFetchSnapshot:
-		m = new(FetchSnapshotRequest)
+		return NewFetchSnapshotRequest(), nil
 	case KeyDescribeCluster:
-		m = new(DescribeClusterRequest)
+		return NewDescribeClusterRequest(), nil
 	case KeyDescribeProducers:
-		m = new(DescribeProducersRequest)
+		return NewDescribeProducersRequest(), nil
 	case KeyBrokerRegistration:
-		m = new(BrokerRegistrationRequest)
+		return NewBrokerRegistrationRequest(), nil
 	case KeyBrokerHeartbeat:
-		m = new(BrokerHeartbeatRequest)
+		return NewBrokerHeartbeatRequest(), nil
 	case KeyUnregisterBroker:
-		m = new(UnregisterBrokerRequest)
+		return NewUnregisterBrokerRequest(), nil
 	case KeyDescribeTransactions:
-		m = new(DescribeTransactionsRequest)
+		return NewDescribeTransactionsRequest(), nil
 	case KeyListTransactions:
-		m = new(ListTransactionsRequest)
+		return NewListTransactionsRequest(), nil
 	case KeyAllocateProducerIds:
-		m = new(AllocateProducerIdsRequest)
+		return NewAllocateProducerIdsRequest(), nil
 	case KeyConsumerGroupHeartbeat:
-		m = new(ConsumerGroupHeartbeatRequest)
+		return NewConsumerGroupHeartbeatRequest(), nil
 	case KeyConsumerGroupDescribe:
-		m = new(ConsumerGroupDescribeRequest)
+		return NewConsumerGroupDescribeRequest(), nil
 	case KeyControllerRegistration:
-		m = new(ControllerRegistrationRequest)
+		return NewControllerRegistrationRequest(), nil
 	case KeyGetTelemetrySubscriptions:
-		m = new(GetTelemetrySubscriptionsRequest)
+		return NewGetTelemetrySubscriptionsRequest(), nil
 	case KeyPushTelemetry:
-		m = new(PushTelemetryRequest)
+		return NewPushTelemetryRequest(), nil
 	case KeyAssignReplicasToDirs:
-		m = new(AssignReplicasToDirsRequest)
+		return NewAssignReplicasToDirsRequest(), nil
 	case KeyListConfigResources:
-		m = new(ListConfigResourcesRequest)
+		return NewListConfigResourcesRequest(), nil
 	case KeyDescribeTopicPartitions:
-		m = new(DescribeTopicPartitionsRequest)
+		return NewDescribeTopicPartitionsRequest(), nil
 	case KeyShareGroupHeartbeat:
-		m = new(ShareGroupHeartbeatRequest)
+		return NewShareGroupHeartbeatRequest(), nil
 	case KeyShareGroupDescribe:
-		m = new(ShareGroupDescribeRequest)
+		return NewShareGroupDescribeRequest(), nil
 	case KeyShareFetch:
-		m = new(ShareFetchRequest)
+		return NewShareFetchRequest(), nil
 	case KeyShareAcknowledge:
-		m = new(ShareAcknowledgeRequest)
+		return NewShareAcknowledgeRequest(), nil
 	case KeyAddRaftVoter:
-		m = new(AddRaftVoterRequest)
+		return NewAddRaftVoterRequest(), nil
 	case KeyRemoveRaftVoter:
-		m = new(RemoveRaftVoterRequest)
+		return NewRemoveRaftVoterRequest(), nil
 	case KeyUpdateRaftVoter:
-		m = new(UpdateRaftVoterRequest)
+		return NewUpdateRaftVoterRequest(), nil
 	case KeyInitializeShareGroupState:
-		m = new(InitializeShareGroupStateRequest)
+		return NewInitializeShareGroupStateRequest(), nil
 	case KeyReadShareGroupState:
-		m = new(ReadShareGroupStateRequest)
+		return NewReadShareGroupStateRequest(), nil
 	case KeyWriteShareGroupState:
-		m = new(WriteShareGroupStateRequest)
+		return NewWriteShareGroupStateRequest(), nil
 	case KeyDeleteShareGroupState:
-		m = new(DeleteShareGroupStateRequest)
+		return NewDeleteShareGroupStateRequest(), nil
 	case KeyReadShareGroupStateSummary:
-		m = new(ReadShareGroupStateSummaryRequest)
+		return NewReadShareGroupStateSummaryRequest(), nil
 	case KeyStreamsGroupHeartbeat:
-		m = new(StreamsGroupHeartbeatRequest)
+		return NewStreamsGroupHeartbeatRequest(), nil
 	case KeyStreamsGroupDescribe:
-		m = new(StreamsGroupDescribeRequest)
+		return NewStreamsGroupDescribeRequest(), nil
 	case KeyDescribeShareGroupOffsets:
-		m = new(DescribeShareGroupOffsetsRequest)
+		return NewDescribeShareGroupOffsetsRequest(), nil
 	case KeyAlterShareGroupOffsets:
-		m = new(AlterShareGroupOffsetsRequest)
+		return NewAlterShareGroupOffsetsRequest(), nil
 	case KeyDeleteShareGroupOffsets:
-		m = new(DeleteShareGroupOffsetsRequest)
+		return NewDeleteShareGroupOffsetsRequest(), nil
 	case KeyStreamsGroupTopologyDescriptionUpdate:
-		m = new(StreamsGroupTopologyDescriptionUpdateRequest)
+		return NewStreamsGroupTopologyDescriptionUpdateRequest(), nil
 	case KeyUnregisterController:
-		m = new(UnregisterControllerRequest)
-	default:
-		return nil, codec.UnknownKey("request", int16(key))
+		return NewUnregisterControllerRequest(), nil
 	}
-	m.SetDefaults()
-	return m, nil
+	return nil, codec.UnknownKey("request", int16(key))
 }
 
 // NewResponse returns a new response with the given key, with all fields set
 // to their defaults. The error is [kwire.ErrUnknownKey] if there is none, or
 // [kwire.ErrUnsupportedVersion] if all its versions have been removed.
 func NewResponse(key Key) (kwire.Message, error) {
-	var m kwire.Message
 	switch key {
 	case KeyProduce:
-		m = new(ProduceResponse)
+		return NewProduceResponse(), nil
 	case KeyFetch:
-		m = new(FetchResponse)
+		return NewFetchResponse(), nil
 	case KeyListOffsets:
-		m = new(ListOffsetsResponse)
+		return NewListOffsetsResponse(), nil
 	case KeyMetadata:
-		m = new(MetadataResponse)
+		return NewMetadataResponse(), nil
 	case KeyLeaderAndIsr:
 		return nil, codec.NoVersionLeft("LeaderAndIsrResponse", 4)
 	case KeyStopReplica:
@@ -641,586 +636,579 @@ func NewResponse(key Key) (kwire.Message, error) {
 	case KeyControlledShutdown:
 		return nil, codec.NoVersionLeft("ControlledShutdownResponse", 7)
 	case KeyOffsetCommit:
-		m = new(OffsetCommitResponse)
+		return NewOffsetCommitResponse(), nil
 	case KeyOffsetFetch:
-		m = new(OffsetFetchResponse)
+		return NewOffsetFetchResponse(), nil
 	case KeyFindCoordinator:
-		m = new(FindCoordinatorResponse)
+		return NewFindCoordinatorResponse(), nil
 	case KeyJoinGroup:
-		m = new(JoinGroupResponse)
+		return NewJoinGroupResponse(), nil
 	case KeyHeartbeat:
-		m = new(HeartbeatResponse)
+		return NewHeartbeatResponse(), nil
 	case KeyLeaveGroup:
-		m = new(LeaveGroupResponse)
+		return NewLeaveGroupResponse(), nil
 	case KeySyncGroup:
-		m = new(SyncGroupResponse)
+		return NewSyncGroupResponse(), nil
 	case KeyDescribeGroups:
-		m = new(DescribeGroupsResponse)
+		return NewDescribeGroupsResponse(), nil
 	case KeyListGroups:
-		m = new(ListGroupsResponse)
+		return NewListGroupsResponse(), nil
 	case KeySaslHandshake:
-		m = new(SaslHandshakeResponse)
+		return NewSaslHandshakeResponse(), nil
 	case KeyApiVersions:
-		m = new(ApiVersionsResponse)
+		return NewApiVersionsResponse(), nil
 	case KeyCreateTopics:
-		m = new(CreateTopicsResponse)
+		return NewCreateTopicsResponse(), nil
 	case KeyDeleteTopics:
-		m = new(DeleteTopicsResponse)
+		return NewDeleteTopicsResponse(), nil
 	case KeyDeleteRecords:
-		m = new(DeleteRecordsResponse)
+		return NewDeleteRecordsResponse(), nil
 	case KeyInitProducerId:
-		m = new(InitProducerIdResponse)
+		return NewInitProducerIdResponse(), nil
 	case KeyOffsetForLeaderEpoch:
-		m = new(OffsetForLeaderEpochResponse)
+		return NewOffsetForLeaderEpochResponse(), nil
 	case KeyAddPartitionsToTxn:
-		m = new(AddPartitionsToTxnResponse)
+		return NewAddPartitionsToTxnResponse(), nil
 	case KeyAddOffsetsToTxn:
-		m = new(AddOffsetsToTxnResponse)
+		return NewAddOffsetsToTxnResponse(), nil
 	case KeyEndTxn:
-		m = new(EndTxnResponse)
+		return NewEndTxnResponse(), nil
 	case KeyWriteTxnMarkers:
-		m = new(WriteTxnMarkersResponse)
+		return NewWriteTxnMarkersResponse(), nil
 	case KeyTxnOffsetCommit:
-		m = new(TxnOffsetCommitResponse)
+		return NewTxnOffsetCommitResponse(), nil
 	case KeyDescribeAcls:
-		m = new(DescribeAclsResponse)
+		return NewDescribeAclsResponse(), nil
 	case KeyCreateAcls:
-		m = new(CreateAclsResponse)
+		return NewCreateAclsResponse(), nil
 	case KeyDeleteAcls:
-		m = new(DeleteAclsResponse)
+		return NewDeleteAclsResponse(), nil
 	case KeyDescribeConfigs:
-		m = new(DescribeConfigsResponse)
+		return NewDescribeConfigsResponse(), nil
 	case KeyAlterConfigs:
-		m = new(AlterConfigsResponse)
+		return NewAlterConfigsResponse(), nil
 	case KeyAlterReplicaLogDirs:
-		m = new(AlterReplicaLogDirsResponse)
+		return NewAlterReplicaLogDirsResponse(), nil
 	case KeyDescribeLogDirs:
-		m = new(DescribeLogDirsResponse)
+		return NewDescribeLogDirsResponse(), nil
 	case KeySaslAuthenticate:
-		m = new(SaslAuthenticateResponse)
+		return NewSaslAuthenticateResponse(), nil
 	case KeyCreatePartitions:
-		m = new(CreatePartitionsResponse)
+		return NewCreatePartitionsResponse(), nil
 	case KeyCreateDelegationToken:
-		m = new(CreateDelegationTokenResponse)
+		return NewCreateDelegationTokenResponse(), nil
 	case KeyRenewDelegationToken:
-		m = new(RenewDelegationTokenResponse)
+		return NewRenewDelegationTokenResponse(), nil
 	case KeyExpireDelegationToken:
-		m = new(ExpireDelegationTokenResponse)
+		return NewExpireDelegationTokenResponse(), nil
 	case KeyDescribeDelegationToken:
-		m = new(DescribeDelegationTokenResponse)
+		return NewDescribeDelegationTokenResponse(), nil
 	case KeyDeleteGroups:
-		m = new(DeleteGroupsResponse)
+		return NewDeleteGroupsResponse(), nil
 	case KeyElectLeaders:
-		m = new(ElectLeadersResponse)
+		return NewElectLeadersResponse(), nil
 	case KeyIncrementalAlterConfigs:
-		m = new(IncrementalAlterConfigsResponse)
+		return NewIncrementalAlterConfigsResponse(), nil
 	case KeyAlterPartitionReassignments:
-		m = new(AlterPartitionReassignmentsResponse)
+		return NewAlterPartitionReassignmentsResponse(), nil
 	case KeyListPartitionReassignments:
-		m = new(ListPartitionReassignmentsResponse)
+		return NewListPartitionReassignmentsResponse(), nil
 	case KeyOffsetDelete:
-		m = new(OffsetDeleteResponse)
+		return NewOffsetDeleteResponse(), nil
 	case KeyDescribeClientQuotas:
-		m = new(DescribeClientQuotasResponse)
+		return NewDescribeClientQuotasResponse(), nil
 	case KeyAlterClientQuotas:
-		m = new(AlterClientQuotasResponse)
+		return NewAlterClientQuotasResponse(), nil
 	case KeyDescribeUserScramCredentials:
-		m = new(DescribeUserScramCredentialsResponse)
+		return NewDescribeUserScramCredentialsResponse(), nil
 	case KeyAlterUserScramCredentials:
-		m = new(AlterUserScramCredentialsResponse)
+		return NewAlterUserScramCredentialsResponse(), nil
 	case KeyVote:
-		m = new(VoteResponse)
+		return NewVoteResponse(), nil
 	case KeyBeginQuorumEpoch:
-		m = new(BeginQuorumEpochResponse)
+		return NewBeginQuorumEpochResponse(), nil
 	case KeyEndQuorumEpoch:
-		m = new(EndQuorumEpochResponse)
+		return NewEndQuorumEpochResponse(), nil
 	case KeyDescribeQuorum:
-		m = new(DescribeQuorumResponse)
+		return NewDescribeQuorumResponse(), nil
 	case KeyAlterPartition:
-		m = new(AlterPartitionResponse)
+		return NewAlterPartitionResponse(), nil
 	case KeyUpdateFeatures:
-		m = new(UpdateFeaturesResponse)
+		return NewUpdateFeaturesResponse(), nil
 	case KeyEnvelope:
-		m = new(EnvelopeResponse)
+		return NewEnvelopeResponse(), nil
 	case KeyFetchSnapshot:
-		m = new(FetchSnapshotResponse)
+		return NewFetchSnapshotResponse(), nil
 	case KeyDescribeCluster:
-		m = new(DescribeClusterResponse)
+		return NewDescribeClusterResponse(), nil
 	case KeyDescribeProducers:
-		m = new(DescribeProducersResponse)
+		return NewDescribeProducersResponse(), nil
 	case KeyBrokerRegistration:
-		m = new(BrokerRegistrationResponse)
+		return NewBrokerRegistrationResponse(), nil
 	case KeyBrokerHeartbeat:
-		m = new(BrokerHeartbeatResponse)
+		return NewBrokerHeartbeatResponse(), nil
 	case KeyUnregisterBroker:
-		m = new(UnregisterBrokerResponse)
+		return NewUnregisterBrokerResponse(), nil
 	case KeyDescribeTransactions:
-		m = new(DescribeTransactionsResponse)
+		return NewDescribeTransactionsResponse(), nil
 	case KeyListTransactions:
-		m = new(ListTransactionsResponse)
+		return NewListTransactionsResponse(), nil
 	case KeyAllocateProducerIds:
-		m = new(AllocateProducerIdsResponse)
+		return NewAllocateProducerIdsResponse(), nil
 	case KeyConsumerGroupHeartbeat:
-		m = new(ConsumerGroupHeartbeatResponse)
+		return NewConsumerGroupHeartbeatResponse(), nil
 	case KeyConsumerGroupDescribe:
-		m = new(ConsumerGroupDescribeResponse)
+		return NewConsumerGroupDescribeResponse(), nil
 	case KeyControllerRegistration:
-		m = new(ControllerRegistrationResponse)
+		return NewControllerRegistrationResponse(), nil
 	case KeyGetTelemetrySubscriptions:
-		m = new(GetTelemetrySubscriptionsResponse)
+		return NewGetTelemetrySubscriptionsResponse(), nil
 	case KeyPushTelemetry:
-		m = new(PushTelemetryResponse)
+		return NewPushTelemetryResponse(), nil
 	case KeyAssignReplicasToDirs:
-		m = new(AssignReplicasToDirsResponse)
+		return NewAssignReplicasToDirsResponse(), nil
 	case KeyListConfigResources:
-		m = new(ListConfigResourcesResponse)
+		return NewListConfigResourcesResponse(), nil
 	case KeyDescribeTopicPartitions:
-		m = new(DescribeTopicPartitionsResponse)
+		return NewDescribeTopicPartitionsResponse(), nil
 	case KeyShareGroupHeartbeat:
-		m = new(ShareGroupHeartbeatResponse)
+		return NewShareGroupHeartbeatResponse(), nil
 	case KeyShareGroupDescribe:
-		m = new(ShareGroupDescribeResponse)
+		return NewShareGroupDescribeResponse(), nil
 	case KeyShareFetch:
-		m = new(ShareFetchResponse)
+		return NewShareFetchResponse(), nil
 	case KeyShareAcknowledge:
-		m = new(ShareAcknowledgeResponse)
+		return NewShareAcknowledgeResponse(), nil
 	case KeyAddRaftVoter:
-		m = new(AddRaftVoterResponse)
+		return NewAddRaftVoterResponse(), nil
 	case KeyRemoveRaftVoter:
-		m = new(RemoveRaftVoterResponse)
+		return NewRemoveRaftVoterResponse(), nil
 	case KeyUpdateRaftVoter:
-		m = new(UpdateRaftVoterResponse)
+		return NewUpdateRaftVoterResponse(), nil
 	case KeyInitializeShareGroupState:
-		m = new(InitializeShareGroupStateResponse)
+		return NewInitializeShareGroupStateResponse(), nil
 	case KeyReadShareGroupState:
-		m = new(ReadShareGroupStateResponse)
+		return NewReadShareGroupStateResponse(), nil
 	case KeyWriteShareGroupState:
-		m = new(WriteShareGroupStateResponse)
+		return NewWriteShareGroupStateResponse(), nil
 	case KeyDeleteShareGroupState:
-		m = new(DeleteShareGroupStateResponse)
+		return NewDeleteShareGroupStateResponse(), nil
 	case KeyReadShareGroupStateSummary:
-		m = new(ReadShareGroupStateSummaryResponse)
+		return NewReadShareGroupStateSummaryResponse(), nil
 	case KeyStreamsGroupHeartbeat:
-		m = new(StreamsGroupHeartbeatResponse)
+		return NewStreamsGroupHeartbeatResponse(), nil
 	case KeyStreamsGroupDescribe:
-		m = new(StreamsGroupDescribeResponse)
+		return NewStreamsGroupDescribeResponse(), nil
 	case KeyDescribeShareGroupOffsets:
-		m = new(DescribeShareGroupOffsetsResponse)
+		return NewDescribeShareGroupOffsetsResponse(), nil
 	case KeyAlterShareGroupOffsets:
-		m = new(AlterShareGroupOffsetsResponse)
+		return NewAlterShareGroupOffsetsResponse(), nil
 	case KeyDeleteShareGroupOffsets:
-		m = new(DeleteShareGroupOffsetsResponse)
+		return NewDeleteShareGroupOffsetsResponse(), nil
 	case KeyStreamsGroupTopologyDescriptionUpdate:
-		m = new(StreamsGroupTopologyDescriptionUpdateResponse)
+		return NewStreamsGroupTopologyDescriptionUpdateResponse(), nil
 	case KeyUnregisterController:
-		m = new(UnregisterControllerResponse)
-	default:
-		return nil, codec.UnknownKey("response", int16(key))
+		return NewUnregisterControllerResponse(), nil
 	}
-	m.SetDefaults()
-	return m, nil
+	return nil, codec.UnknownKey("response", int16(key))
 }
 
 // NewMessage returns a new message, given its name in the schemas, with all
 // fields set to their defaults. If there is none, it returns nil.
 func NewMessage(name string) kwire.Message {
-	var m kwire.Message
 	switch name {
 	case "AbortedTxn":
-		m = new(AbortedTxn)
+		return NewAbortedTxn()
 	case "AddOffsetsToTxnRequest":
-		m = new(AddOffsetsToTxnRequest)
+		return NewAddOffsetsToTxnRequest()
 	case "AddOffsetsToTxnResponse":
-		m = new(AddOffsetsToTxnResponse)
+		return NewAddOffsetsToTxnResponse()
 	case "AddPartitionsToTxnRequest":
-		m = new(AddPartitionsToTxnRequest)
+		return NewAddPartitionsToTxnRequest()
 	case "AddPartitionsToTxnResponse":
-		m = new(AddPartitionsToTxnResponse)
+		return NewAddPartitionsToTxnResponse()
 	case "AddRaftVoterRequest":
-		m = new(AddRaftVoterRequest)
+		return NewAddRaftVoterRequest()
 	case "AddRaftVoterResponse":
-		m = new(AddRaftVoterResponse)
+		return NewAddRaftVoterResponse()
 	case "AllocateProducerIdsRequest":
-		m = new(AllocateProducerIdsRequest)
+		return NewAllocateProducerIdsRequest()
 	case "AllocateProducerIdsResponse":
-		m = new(AllocateProducerIdsResponse)
+		return NewAllocateProducerIdsResponse()
 	case "AlterClientQuotasRequest":
-		m = new(AlterClientQuotasRequest)
+		return NewAlterClientQuotasRequest()
 	case "AlterClientQuotasResponse":
-		m = new(AlterClientQuotasResponse)
+		return NewAlterClientQuotasResponse()
 	case "AlterConfigsRequest":
-		m = new(AlterConfigsRequest)
+		return NewAlterConfigsRequest()
 	case "AlterConfigsResponse":
-		m = new(AlterConfigsResponse)
+		return NewAlterConfigsResponse()
 	case "AlterPartitionReassignmentsRequest":
-		m = new(AlterPartitionReassignmentsRequest)
+		return NewAlterPartitionReassignmentsRequest()
 	case "AlterPartitionReassignmentsResponse":
-		m = new(AlterPartitionReassignmentsResponse)
+		return NewAlterPartitionReassignmentsResponse()
 	case "AlterPartitionRequest":
-		m = new(AlterPartitionRequest)
+		return NewAlterPartitionRequest()
 	case "AlterPartitionResponse":
-		m = new(AlterPartitionResponse)
+		return NewAlterPartitionResponse()
 	case "AlterReplicaLogDirsRequest":
-		m = new(AlterReplicaLogDirsRequest)
+		return NewAlterReplicaLogDirsRequest()
 	case "AlterReplicaLogDirsResponse":
-		m = new(AlterReplicaLogDirsResponse)
+		return NewAlterReplicaLogDirsResponse()
 	case "AlterShareGroupOffsetsRequest":
-		m = new(AlterShareGroupOffsetsRequest)
+		return NewAlterShareGroupOffsetsRequest()
 	case "AlterShareGroupOffsetsResponse":
-		m = new(AlterShareGroupOffsetsResponse)
+		return NewAlterShareGroupOffsetsResponse()
 	case "AlterUserScramCredentialsRequest":
-		m = new(AlterUserScramCredentialsRequest)
+		return NewAlterUserScramCredentialsRequest()
 	case "AlterUserScramCredentialsResponse":
-		m = new(AlterUserScramCredentialsResponse)
+		return NewAlterUserScramCredentialsResponse()
 	case "ApiVersionsRequest":
-		m = new(ApiVersionsRequest)
+		return NewApiVersionsRequest()
 	case "ApiVersionsResponse":
-		m = new(ApiVersionsResponse)
+		return NewApiVersionsResponse()
 	case "AssignReplicasToDirsRequest":
-		m = new(AssignReplicasToDirsRequest)
+		return NewAssignReplicasToDirsRequest()
 	case "AssignReplicasToDirsResponse":
-		m = new(AssignReplicasToDirsResponse)
+		return NewAssignReplicasToDirsResponse()
 	case "BeginQuorumEpochRequest":
-		m = new(BeginQuorumEpochRequest)
+		return NewBeginQuorumEpochRequest()
 	case "BeginQuorumEpochResponse":
-		m = new(BeginQuorumEpochResponse)
+		return NewBeginQuorumEpochResponse()
 	case "BrokerHeartbeatRequest":
-		m = new(BrokerHeartbeatRequest)
+		return NewBrokerHeartbeatRequest()
 	case "BrokerHeartbeatResponse":
-		m = new(BrokerHeartbeatResponse)
+		return NewBrokerHeartbeatResponse()
 	case "BrokerRegistrationRequest":
-		m = new(BrokerRegistrationRequest)
+		return NewBrokerRegistrationRequest()
 	case "BrokerRegistrationResponse":
-		m = new(BrokerRegistrationResponse)
+		return NewBrokerRegistrationResponse()
 	case "ConsumerGroupDescribeRequest":
-		m = new(ConsumerGroupDescribeRequest)
+		return NewConsumerGroupDescribeRequest()
 	case "ConsumerGroupDescribeResponse":
-		m = new(ConsumerGroupDescribeResponse)
+		return NewConsumerGroupDescribeResponse()
 	case "ConsumerGroupHeartbeatRequest":
-		m = new(ConsumerGroupHeartbeatRequest)
+		return NewConsumerGroupHeartbeatRequest()
 	case "ConsumerGroupHeartbeatResponse":
-		m = new(ConsumerGroupHeartbeatResponse)
+		return NewConsumerGroupHeartbeatResponse()
 	case "ConsumerProtocolAssignment":
-		m = new(ConsumerProtocolAssignment)
+		return NewConsumerProtocolAssignment()
 	case "ConsumerProtocolSubscription":
-		m = new(ConsumerProtocolSubscription)
+		return NewConsumerProtocolSubscription()
 	case "ControlRecordTypeSchema":
-		m = new(ControlRecordTypeSchema)
+		return NewControlRecordTypeSchema()
 	case "ControllerRegistrationRequest":
-		m = new(ControllerRegistrationRequest)
+		return NewControllerRegistrationRequest()
 	case "ControllerRegistrationResponse":
-		m = new(ControllerRegistrationResponse)
+		return NewControllerRegistrationResponse()
 	case "CreateAclsRequest":
-		m = new(CreateAclsRequest)
+		return NewCreateAclsRequest()
 	case "CreateAclsResponse":
-		m = new(CreateAclsResponse)
+		return NewCreateAclsResponse()
 	case "CreateDelegationTokenRequest":
-		m = new(CreateDelegationTokenRequest)
+		return NewCreateDelegationTokenRequest()
 	case "CreateDelegationTokenResponse":
-		m = new(CreateDelegationTokenResponse)
+		return NewCreateDelegationTokenResponse()
 	case "CreatePartitionsRequest":
-		m = new(CreatePartitionsRequest)
+		return NewCreatePartitionsRequest()
 	case "CreatePartitionsResponse":
-		m = new(CreatePartitionsResponse)
+		return NewCreatePartitionsResponse()
 	case "CreateTopicsRequest":
-		m = new(CreateTopicsRequest)
+		return NewCreateTopicsRequest()
 	case "CreateTopicsResponse":
-		m = new(CreateTopicsResponse)
+		return NewCreateTopicsResponse()
 	case "DefaultPrincipalData":
-		m = new(DefaultPrincipalData)
+		return NewDefaultPrincipalData()
 	case "DeleteAclsRequest":
-		m = new(DeleteAclsRequest)
+		return NewDeleteAclsRequest()
 	case "DeleteAclsResponse":
-		m = new(DeleteAclsResponse)
+		return NewDeleteAclsResponse()
 	case "DeleteGroupsRequest":
-		m = new(DeleteGroupsRequest)
+		return NewDeleteGroupsRequest()
 	case "DeleteGroupsResponse":
-		m = new(DeleteGroupsResponse)
+		return NewDeleteGroupsResponse()
 	case "DeleteRecordsRequest":
-		m = new(DeleteRecordsRequest)
+		return NewDeleteRecordsRequest()
 	case "DeleteRecordsResponse":
-		m = new(DeleteRecordsResponse)
+		return NewDeleteRecordsResponse()
 	case "DeleteShareGroupOffsetsRequest":
-		m = new(DeleteShareGroupOffsetsRequest)
+		return NewDeleteShareGroupOffsetsRequest()
 	case "DeleteShareGroupOffsetsResponse":
-		m = new(DeleteShareGroupOffsetsResponse)
+		return NewDeleteShareGroupOffsetsResponse()
 	case "DeleteShareGroupStateRequest":
-		m = new(DeleteShareGroupStateRequest)
+		return NewDeleteShareGroupStateRequest()
 	case "DeleteShareGroupStateResponse":
-		m = new(DeleteShareGroupStateResponse)
+		return NewDeleteShareGroupStateResponse()
 	case "DeleteTopicsRequest":
-		m = new(DeleteTopicsRequest)
+		return NewDeleteTopicsRequest()
 	case "DeleteTopicsResponse":
-		m = new(DeleteTopicsResponse)
+		return NewDeleteTopicsResponse()
 	case "DescribeAclsRequest":
-		m = new(DescribeAclsRequest)
+		return NewDescribeAclsRequest()
 	case "DescribeAclsResponse":
-		m = new(DescribeAclsResponse)
+		return NewDescribeAclsResponse()
 	case "DescribeClientQuotasRequest":
-		m = new(DescribeClientQuotasRequest)
+		return NewDescribeClientQuotasRequest()
 	case "DescribeClientQuotasResponse":
-		m = new(DescribeClientQuotasResponse)
+		return NewDescribeClientQuotasResponse()
 	case "DescribeClusterRequest":
-		m = new(DescribeClusterRequest)
+		return NewDescribeClusterRequest()
 	case "DescribeClusterResponse":
-		m = new(DescribeClusterResponse)
+		return NewDescribeClusterResponse()
 	case "DescribeConfigsRequest":
-		m = new(DescribeConfigsRequest)
+		return NewDescribeConfigsRequest()
 	case "DescribeConfigsResponse":
-		m = new(DescribeConfigsResponse)
+		return NewDescribeConfigsResponse()
 	case "DescribeDelegationTokenRequest":
-		m = new(DescribeDelegationTokenRequest)
+		return NewDescribeDelegationTokenRequest()
 	case "DescribeDelegationTokenResponse":
-		m = new(DescribeDelegationTokenResponse)
+		return NewDescribeDelegationTokenResponse()
 	case "DescribeGroupsRequest":
-		m = new(DescribeGroupsRequest)
+		return NewDescribeGroupsRequest()
 	case "DescribeGroupsResponse":
-		m = new(DescribeGroupsResponse)
+		return NewDescribeGroupsResponse()
 	case "DescribeLogDirsRequest":
-		m = new(DescribeLogDirsRequest)
+		return NewDescribeLogDirsRequest()
 	case "DescribeLogDirsResponse":
-		m = new(DescribeLogDirsResponse)
+		return NewDescribeLogDirsResponse()
 	case "DescribeProducersRequest":
-		m = new(DescribeProducersRequest)
+		return NewDescribeProducersRequest()
 	case "DescribeProducersResponse":
-		m = new(DescribeProducersResponse)
+		return NewDescribeProducersResponse()
 	case "DescribeQuorumRequest":
-		m = new(DescribeQuorumRequest)
+		return NewDescribeQuorumRequest()
 	case "DescribeQuorumResponse":
-		m = new(DescribeQuorumResponse)
+		return NewDescribeQuorumResponse()
 	case "DescribeShareGroupOffsetsRequest":
-		m = new(DescribeShareGroupOffsetsRequest)
+		return NewDescribeShareGroupOffsetsRequest()
 	case "DescribeShareGroupOffsetsResponse":
-		m = new(DescribeShareGroupOffsetsResponse)
+		return NewDescribeShareGroupOffsetsResponse()
 	case "DescribeTopicPartitionsRequest":
-		m = new(DescribeTopicPartitionsRequest)
+		return NewDescribeTopicPartitionsRequest()
 	case "DescribeTopicPartitionsResponse":
-		m = new(DescribeTopicPartitionsResponse)
+		return NewDescribeTopicPartitionsResponse()
 	case "DescribeTransactionsRequest":
-		m = new(DescribeTransactionsRequest)
+		return NewDescribeTransactionsRequest()
 	case "DescribeTransactionsResponse":
-		m = new(DescribeTransactionsResponse)
+		return NewDescribeTransactionsResponse()
 	case "DescribeUserScramCredentialsRequest":
-		m = new(DescribeUserScramCredentialsRequest)
+		return NewDescribeUserScramCredentialsRequest()
 	case "DescribeUserScramCredentialsResponse":
-		m = new(DescribeUserScramCredentialsResponse)
+		return NewDescribeUserScramCredentialsResponse()
 	case "ElectLeadersRequest":
-		m = new(ElectLeadersRequest)
+		return NewElectLeadersRequest()
 	case "ElectLeadersResponse":
-		m = new(ElectLeadersResponse)
+		return NewElectLeadersResponse()
 	case "EndQuorumEpochRequest":
-		m = new(EndQuorumEpochRequest)
+		return NewEndQuorumEpochRequest()
 	case "EndQuorumEpochResponse":
-		m = new(EndQuorumEpochResponse)
+		return NewEndQuorumEpochResponse()
 	case "EndTxnMarker":
-		m = new(EndTxnMarker)
+		return NewEndTxnMarker()
 	case "EndTxnRequest":
-		m = new(EndTxnRequest)
+		return NewEndTxnRequest()
 	case "EndTxnResponse":
-		m = new(EndTxnResponse)
+		return NewEndTxnResponse()
 	case "EnvelopeRequest":
-		m = new(EnvelopeRequest)
+		return NewEnvelopeRequest()
 	case "EnvelopeResponse":
-		m = new(EnvelopeResponse)
+		return NewEnvelopeResponse()
 	case "ExpireDelegationTokenRequest":
-		m = new(ExpireDelegationTokenRequest)
+		return NewExpireDelegationTokenRequest()
 	case "ExpireDelegationTokenResponse":
-		m = new(ExpireDelegationTokenResponse)
+		return NewExpireDelegationTokenResponse()
 	case "FetchRequest":
-		m = new(FetchRequest)
+		return NewFetchRequest()
 	case "FetchResponse":
-		m = new(FetchResponse)
+		return NewFetchResponse()
 	case "FetchSnapshotRequest":
-		m = new(FetchSnapshotRequest)
+		return NewFetchSnapshotRequest()
 	case "FetchSnapshotResponse":
-		m = new(FetchSnapshotResponse)
+		return NewFetchSnapshotResponse()
 	case "FindCoordinatorRequest":
-		m = new(FindCoordinatorRequest)
+		return NewFindCoordinatorRequest()
 	case "FindCoordinatorResponse":
-		m = new(FindCoordinatorResponse)
+		return NewFindCoordinatorResponse()
 	case "GetTelemetrySubscriptionsRequest":
-		m = new(GetTelemetrySubscriptionsRequest)
+		return NewGetTelemetrySubscriptionsRequest()
 	case "GetTelemetrySubscriptionsResponse":
-		m = new(GetTelemetrySubscriptionsResponse)
+		return NewGetTelemetrySubscriptionsResponse()
 	case "HeartbeatRequest":
-		m = new(HeartbeatRequest)
+		return NewHeartbeatRequest()
 	case "HeartbeatResponse":
-		m = new(HeartbeatResponse)
+		return NewHeartbeatResponse()
 	case "IncrementalAlterConfigsRequest":
-		m = new(IncrementalAlterConfigsRequest)
+		return NewIncrementalAlterConfigsRequest()
 	case "IncrementalAlterConfigsResponse":
-		m = new(IncrementalAlterConfigsResponse)
+		return NewIncrementalAlterConfigsResponse()
 	case "InitProducerIdRequest":
-		m = new(InitProducerIdRequest)
+		return NewInitProducerIdRequest()
 	case "InitProducerIdResponse":
-		m = new(InitProducerIdResponse)
+		return NewInitProducerIdResponse()
 	case "InitializeShareGroupStateRequest":
-		m = new(InitializeShareGroupStateRequest)
+		return NewInitializeShareGroupStateRequest()
 	case "InitializeShareGroupStateResponse":
-		m = new(InitializeShareGroupStateResponse)
+		return NewInitializeShareGroupStateResponse()
 	case "JoinGroupRequest":
-		m = new(JoinGroupRequest)
+		return NewJoinGroupRequest()
 	case "JoinGroupResponse":
-		m = new(JoinGroupResponse)
+		return NewJoinGroupResponse()
 	case "KRaftVersionRecord":
-		m = new(KRaftVersionRecord)
+		return NewKRaftVersionRecord()
 	case "LeaderChangeMessage":
-		m = new(LeaderChangeMessage)
+		return NewLeaderChangeMessage()
 	case "LeaveGroupRequest":
-		m = new(LeaveGroupRequest)
+		return NewLeaveGroupRequest()
 	case "LeaveGroupResponse":
-		m = new(LeaveGroupResponse)
+		return NewLeaveGroupResponse()
 	case "ListConfigResourcesRequest":
-		m = new(ListConfigResourcesRequest)
+		return NewListConfigResourcesRequest()
 	case "ListConfigResourcesResponse":
-		m = new(ListConfigResourcesResponse)
+		return NewListConfigResourcesResponse()
 	case "ListGroupsRequest":
-		m = new(ListGroupsRequest)
+		return NewListGroupsRequest()
 	case "ListGroupsResponse":
-		m = new(ListGroupsResponse)
+		return NewListGroupsResponse()
 	case "ListOffsetsRequest":
-		m = new(ListOffsetsRequest)
+		return NewListOffsetsRequest()
 	case "ListOffsetsResponse":
-		m = new(ListOffsetsResponse)
+		return NewListOffsetsResponse()
 	case "ListPartitionReassignmentsRequest":
-		m = new(ListPartitionReassignmentsRequest)
+		return NewListPartitionReassignmentsRequest()
 	case "ListPartitionReassignmentsResponse":
-		m = new(ListPartitionReassignmentsResponse)
+		return NewListPartitionReassignmentsResponse()
 	case "ListTransactionsRequest":
-		m = new(ListTransactionsRequest)
+		return NewListTransactionsRequest()
 	case "ListTransactionsResponse":
-		m = new(ListTransactionsResponse)
+		return NewListTransactionsResponse()
 	case "MetadataRequest":
-		m = new(MetadataRequest)
+		return NewMetadataRequest()
 	case "MetadataResponse":
-		m = new(MetadataResponse)
+		return NewMetadataResponse()
 	case "OffsetCommitRequest":
-		m = new(OffsetCommitRequest)
+		return NewOffsetCommitRequest()
 	case "OffsetCommitResponse":
-		m = new(OffsetCommitResponse)
+		return NewOffsetCommitResponse()
 	case "OffsetDeleteRequest":
-		m = new(OffsetDeleteRequest)
+		return NewOffsetDeleteRequest()
 	case "OffsetDeleteResponse":
-		m = new(OffsetDeleteResponse)
+		return NewOffsetDeleteResponse()
 	case "OffsetFetchRequest":
-		m = new(OffsetFetchRequest)
+		return NewOffsetFetchRequest()
 	case "OffsetFetchResponse":
-		m = new(OffsetFetchResponse)
+		return NewOffsetFetchResponse()
 	case "OffsetForLeaderEpochRequest":
-		m = new(OffsetForLeaderEpochRequest)
+		return NewOffsetForLeaderEpochRequest()
 	case "OffsetForLeaderEpochResponse":
-		m = new(OffsetForLeaderEpochResponse)
+		return NewOffsetForLeaderEpochResponse()
 	case "ProduceRequest":
-		m = new(ProduceRequest)
+		return NewProduceRequest()
 	case "ProduceResponse":
-		m = new(ProduceResponse)
+		return NewProduceResponse()
 	case "PushTelemetryRequest":
-		m = new(PushTelemetryRequest)
+		return NewPushTelemetryRequest()
 	case "PushTelemetryResponse":
-		m = new(PushTelemetryResponse)
+		return NewPushTelemetryResponse()
 	case "ReadShareGroupStateRequest":
-		m = new(ReadShareGroupStateRequest)
+		return NewReadShareGroupStateRequest()
 	case "ReadShareGroupStateResponse":
-		m = new(ReadShareGroupStateResponse)
+		return NewReadShareGroupStateResponse()
 	case "ReadShareGroupStateSummaryRequest":
-		m = new(ReadShareGroupStateSummaryRequest)
+		return NewReadShareGroupStateSummaryRequest()
 	case "ReadShareGroupStateSummaryResponse":
-		m = new(ReadShareGroupStateSummaryResponse)
+		return NewReadShareGroupStateSummaryResponse()
 	case "RemoveRaftVoterRequest":
-		m = new(RemoveRaftVoterRequest)
+		return NewRemoveRaftVoterRequest()
 	case "RemoveRaftVoterResponse":
-		m = new(RemoveRaftVoterResponse)
+		return NewRemoveRaftVoterResponse()
 	case "RenewDelegationTokenRequest":
-		m = new(RenewDelegationTokenRequest)
+		return NewRenewDelegationTokenRequest()
 	case "RenewDelegationTokenResponse":
-		m = new(RenewDelegationTokenResponse)
+		return NewRenewDelegationTokenResponse()
 	case "RequestHeader":
-		m = new(RequestHeader)
+		return NewRequestHeader()
 	case "ResponseHeader":
-		m = new(ResponseHeader)
+		return NewResponseHeader()
 	case "SaslAuthenticateRequest":
-		m = new(SaslAuthenticateRequest)
+		return NewSaslAuthenticateRequest()
 	case "SaslAuthenticateResponse":
-		m = new(SaslAuthenticateResponse)
+		return NewSaslAuthenticateResponse()
 	case "SaslHandshakeRequest":
-		m = new(SaslHandshakeRequest)
+		return NewSaslHandshakeRequest()
 	case "SaslHandshakeResponse":
-		m = new(SaslHandshakeResponse)
+		return NewSaslHandshakeResponse()
 	case "ShareAcknowledgeRequest":
-		m = new(ShareAcknowledgeRequest)
+		return NewShareAcknowledgeRequest()
 	case "ShareAcknowledgeResponse":
-		m = new(ShareAcknowledgeResponse)
+		return NewShareAcknowledgeResponse()
 	case "ShareFetchRequest":
-		m = new(ShareFetchRequest)
+		return NewShareFetchRequest()
 	case "ShareFetchResponse":
-		m = new(ShareFetchResponse)
+		return NewShareFetchResponse()
 	case "ShareGroupDescribeRequest":
-		m = new(ShareGroupDescribeRequest)
+		return NewShareGroupDescribeRequest()
 	case "ShareGroupDescribeResponse":
-		m = new(ShareGroupDescribeResponse)
+		return NewShareGroupDescribeResponse()
 	case "ShareGroupHeartbeatRequest":
-		m = new(ShareGroupHeartbeatRequest)
+		return NewShareGroupHeartbeatRequest()
 	case "ShareGroupHeartbeatResponse":
-		m = new(ShareGroupHeartbeatResponse)
+		return NewShareGroupHeartbeatResponse()
 	case "SnapshotFooterRecord":
-		m = new(SnapshotFooterRecord)
+		return NewSnapshotFooterRecord()
 	case "SnapshotHeaderRecord":
-		m = new(SnapshotHeaderRecord)
+		return NewSnapshotHeaderRecord()
 	case "StreamsGroupDescribeRequest":
-		m = new(StreamsGroupDescribeRequest)
+		return NewStreamsGroupDescribeRequest()
 	case "StreamsGroupDescribeResponse":
-		m = new(StreamsGroupDescribeResponse)
+		return NewStreamsGroupDescribeResponse()
 	case "StreamsGroupHeartbeatRequest":
-		m = new(StreamsGroupHeartbeatRequest)
+		return NewStreamsGroupHeartbeatRequest()
 	case "StreamsGroupHeartbeatResponse":
-		m = new(StreamsGroupHeartbeatResponse)
+		return NewStreamsGroupHeartbeatResponse()
 	case "StreamsGroupTopologyDescriptionUpdateRequest":
-		m = new(StreamsGroupTopologyDescriptionUpdateRequest)
+		return NewStreamsGroupTopologyDescriptionUpdateRequest()
 	case "StreamsGroupTopologyDescriptionUpdateResponse":
-		m = new(StreamsGroupTopologyDescriptionUpdateResponse)
+		return NewStreamsGroupTopologyDescriptionUpdateResponse()
 	case "SyncGroupRequest":
-		m = new(SyncGroupRequest)
+		return NewSyncGroupRequest()
 	case "SyncGroupResponse":
-		m = new(SyncGroupResponse)
+		return NewSyncGroupResponse()
 	case "TxnOffsetCommitRequest":
-		m = new(TxnOffsetCommitRequest)
+		return NewTxnOffsetCommitRequest()
 	case "TxnOffsetCommitResponse":
-		m = new(TxnOffsetCommitResponse)
+		return NewTxnOffsetCommitResponse()
 	case "UnregisterBrokerRequest":
-		m = new(UnregisterBrokerRequest)
+		return NewUnregisterBrokerRequest()
 	case "UnregisterBrokerResponse":
-		m = new(UnregisterBrokerResponse)
+		return NewUnregisterBrokerResponse()
 	case "UnregisterControllerRequest":
-		m = new(UnregisterControllerRequest)
+		return NewUnregisterControllerRequest()
 	case "UnregisterControllerResponse":
-		m = new(UnregisterControllerResponse)
+		return NewUnregisterControllerResponse()
 	case "UpdateFeaturesRequest":
-		m = new(UpdateFeaturesRequest)
+		return NewUpdateFeaturesRequest()
 	case "UpdateFeaturesResponse":
-		m = new(UpdateFeaturesResponse)
+		return NewUpdateFeaturesResponse()
 	case "UpdateRaftVoterRequest":
-		m = new(UpdateRaftVoterRequest)
+		return NewUpdateRaftVoterRequest()
 	case "UpdateRaftVoterResponse":
-		m = new(UpdateRaftVoterResponse)
+		return NewUpdateRaftVoterResponse()
 	case "VoteRequest":
-		m = new(VoteRequest)
+		return NewVoteRequest()
 	case "VoteResponse":
-		m = new(VoteResponse)
+		return NewVoteResponse()
 	case "VotersRecord":
-		m = new(VotersRecord)
+		return NewVotersRecord()
 	case "WriteShareGroupStateRequest":
-		m = new(WriteShareGroupStateRequest)
+		return NewWriteShareGroupStateRequest()
 	case "WriteShareGroupStateResponse":
-		m = new(WriteShareGroupStateResponse)
+		return NewWriteShareGroupStateResponse()
 	case "WriteTxnMarkersRequest":
-		m = new(WriteTxnMarkersRequest)
+		return NewWriteTxnMarkersRequest()
 	case "WriteTxnMarkersResponse":
-		m = new(WriteTxnMarkersResponse)
-	default:
-		return nil
+		return NewWriteTxnMarkersResponse()
 	}
-	m.SetDefaults()
-	return m
+	return nil
 }
 
 // AppendRequest appends a request to dst as a frame: size, header and body.

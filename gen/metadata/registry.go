@@ -18,131 +18,123 @@ const _ = codec.Generation6
 // none, or [kwire.ErrUnsupportedVersion] if all its versions have been
 // removed.
 func NewMetadataRecord(key int16) (kwire.Message, error) {
-	var m kwire.Message
 	switch key {
 	case 0:
-		m = new(RegisterBrokerRecord)
+		return NewRegisterBrokerRecord(), nil
 	case 1:
-		m = new(UnregisterBrokerRecord)
+		return NewUnregisterBrokerRecord(), nil
 	case 2:
-		m = new(TopicRecord)
+		return NewTopicRecord(), nil
 	case 3:
-		m = new(PartitionRecord)
+		return NewPartitionRecord(), nil
 	case 4:
-		m = new(ConfigRecord)
+		return NewConfigRecord(), nil
 	case 5:
-		m = new(PartitionChangeRecord)
+		return NewPartitionChangeRecord(), nil
 	case 7:
-		m = new(FenceBrokerRecord)
+		return NewFenceBrokerRecord(), nil
 	case 8:
-		m = new(UnfenceBrokerRecord)
+		return NewUnfenceBrokerRecord(), nil
 	case 9:
-		m = new(RemoveTopicRecord)
+		return NewRemoveTopicRecord(), nil
 	case 10:
-		m = new(DelegationTokenRecord)
+		return NewDelegationTokenRecord(), nil
 	case 11:
-		m = new(UserScramCredentialRecord)
+		return NewUserScramCredentialRecord(), nil
 	case 12:
-		m = new(FeatureLevelRecord)
+		return NewFeatureLevelRecord(), nil
 	case 14:
-		m = new(ClientQuotaRecord)
+		return NewClientQuotaRecord(), nil
 	case 15:
-		m = new(ProducerIdsRecord)
+		return NewProducerIdsRecord(), nil
 	case 17:
-		m = new(BrokerRegistrationChangeRecord)
+		return NewBrokerRegistrationChangeRecord(), nil
 	case 18:
-		m = new(AccessControlEntryRecord)
+		return NewAccessControlEntryRecord(), nil
 	case 19:
-		m = new(RemoveAccessControlEntryRecord)
+		return NewRemoveAccessControlEntryRecord(), nil
 	case 20:
-		m = new(NoOpRecord)
+		return NewNoOpRecord(), nil
 	case 21:
-		m = new(ZkMigrationStateRecord)
+		return NewZkMigrationStateRecord(), nil
 	case 22:
-		m = new(RemoveUserScramCredentialRecord)
+		return NewRemoveUserScramCredentialRecord(), nil
 	case 23:
-		m = new(BeginTransactionRecord)
+		return NewBeginTransactionRecord(), nil
 	case 24:
-		m = new(EndTransactionRecord)
+		return NewEndTransactionRecord(), nil
 	case 25:
-		m = new(AbortTransactionRecord)
+		return NewAbortTransactionRecord(), nil
 	case 26:
-		m = new(RemoveDelegationTokenRecord)
+		return NewRemoveDelegationTokenRecord(), nil
 	case 27:
-		m = new(RegisterControllerRecord)
+		return NewRegisterControllerRecord(), nil
 	case 28:
-		m = new(ClearElrRecord)
+		return NewClearElrRecord(), nil
 	case 29:
-		m = new(UnregisterControllerRecord)
-	default:
-		return nil, codec.UnknownKey("metadata record", int16(key))
+		return NewUnregisterControllerRecord(), nil
 	}
-	m.SetDefaults()
-	return m, nil
+	return nil, codec.UnknownKey("metadata record", int16(key))
 }
 
 // NewMessage returns a new message, given its name in the schemas, with all
 // fields set to their defaults. If there is none, it returns nil.
 func NewMessage(name string) kwire.Message {
-	var m kwire.Message
 	switch name {
 	case "AbortTransactionRecord":
-		m = new(AbortTransactionRecord)
+		return NewAbortTransactionRecord()
 	case "AccessControlEntryRecord":
-		m = new(AccessControlEntryRecord)
+		return NewAccessControlEntryRecord()
 	case "BeginTransactionRecord":
-		m = new(BeginTransactionRecord)
+		return NewBeginTransactionRecord()
 	case "BrokerRegistrationChangeRecord":
-		m = new(BrokerRegistrationChangeRecord)
+		return NewBrokerRegistrationChangeRecord()
 	case "ClearElrRecord":
-		m = new(ClearElrRecord)
+		return NewClearElrRecord()
 	case "ClientQuotaRecord":
-		m = new(ClientQuotaRecord)
+		return NewClientQuotaRecord()
 	case "ConfigRecord":
-		m = new(ConfigRecord)
+		return NewConfigRecord()
 	case "DelegationTokenRecord":
-		m = new(DelegationTokenRecord)
+		return NewDelegationTokenRecord()
 	case "EndTransactionRecord":
-		m = new(EndTransactionRecord)
+		return NewEndTransactionRecord()
 	case "FeatureLevelRecord":
-		m = new(FeatureLevelRecord)
+		return NewFeatureLevelRecord()
 	case "FenceBrokerRecord":
-		m = new(FenceBrokerRecord)
+		return NewFenceBrokerRecord()
 	case "NoOpRecord":
-		m = new(NoOpRecord)
+		return NewNoOpRecord()
 	case "PartitionChangeRecord":
-		m = new(PartitionChangeRecord)
+		return NewPartitionChangeRecord()
 	case "PartitionRecord":
-		m = new(PartitionRecord)
+		return NewPartitionRecord()
 	case "ProducerIdsRecord":
-		m = new(ProducerIdsRecord)
+		return NewProducerIdsRecord()
 	case "RegisterBrokerRecord":
-		m = new(RegisterBrokerRecord)
+		return NewRegisterBrokerRecord()
 	case "RegisterControllerRecord":
-		m = new(RegisterControllerRecord)
+		return NewRegisterControllerRecord()
 	case "RemoveAccessControlEntryRecord":
-		m = new(RemoveAccessControlEntryRecord)
+		return NewRemoveAccessControlEntryRecord()
 	case "RemoveDelegationTokenRecord":
-		m = new(RemoveDelegationTokenRecord)
+		return NewRemoveDelegationTokenRecord()
 	case "RemoveTopicRecord":
-		m = new(RemoveTopicRecord)
+		return NewRemoveTopicRecord()
 	case "RemoveUserScramCredentialRecord":
-		m = new(RemoveUserScramCredentialRecord)
+		return NewRemoveUserScramCredentialRecord()
 	case "TopicRecord":
-		m = new(TopicRecord)
+		return NewTopicRecord()
 	case "UnfenceBrokerRecord":
-		m = new(UnfenceBrokerRecord)
+		return NewUnfenceBrokerRecord()
 	case "UnregisterBrokerRecord":
-		m = new(UnregisterBrokerRecord)
+		return NewUnregisterBrokerRecord()
 	case "UnregisterControllerRecord":
-		m = new(UnregisterControllerRecord)
+		return NewUnregisterControllerRecord()
 	case "UserScramCredentialRecord":
-		m = new(UserScramCredentialRecord)
+		return NewUserScramCredentialRecord()
 	case "ZkMigrationStateRecord":
-		m = new(ZkMigrationStateRecord)
-	default:
-		return nil
+		return NewZkMigrationStateRecord()
 	}
-	m.SetDefaults()
-	return m
+	return nil
 }

@@ -18,17 +18,13 @@ const _ = codec.Generation6
 // [kwire.ErrUnknownKey] if there is none, or [kwire.ErrUnsupportedVersion] if
 // all its versions have been removed.
 func NewCoordinatorKey(key int16) (kwire.Message, error) {
-	var m kwire.Message
 	switch key {
 	case 0:
-		m = new(ShareSnapshotKey)
+		return NewShareSnapshotKey(), nil
 	case 1:
-		m = new(ShareUpdateKey)
-	default:
-		return nil, codec.UnknownKey("key of a coordinator record", int16(key))
+		return NewShareUpdateKey(), nil
 	}
-	m.SetDefaults()
-	return m, nil
+	return nil, codec.UnknownKey("key of a coordinator record", int16(key))
 }
 
 // NewCoordinatorValue returns a new value of a coordinator record with the
@@ -36,35 +32,27 @@ func NewCoordinatorKey(key int16) (kwire.Message, error) {
 // [kwire.ErrUnknownKey] if there is none, or [kwire.ErrUnsupportedVersion] if
 // all its versions have been removed.
 func NewCoordinatorValue(key int16) (kwire.Message, error) {
-	var m kwire.Message
 	switch key {
 	case 0:
-		m = new(ShareSnapshotValue)
+		return NewShareSnapshotValue(), nil
 	case 1:
-		m = new(ShareUpdateValue)
-	default:
-		return nil, codec.UnknownKey("value of a coordinator record", int16(key))
+		return NewShareUpdateValue(), nil
 	}
-	m.SetDefaults()
-	return m, nil
+	return nil, codec.UnknownKey("value of a coordinator record", int16(key))
 }
 
 // NewMessage returns a new message, given its name in the schemas, with all
 // fields set to their defaults. If there is none, it returns nil.
 func NewMessage(name string) kwire.Message {
-	var m kwire.Message
 	switch name {
 	case "ShareSnapshotKey":
-		m = new(ShareSnapshotKey)
+		return NewShareSnapshotKey()
 	case "ShareSnapshotValue":
-		m = new(ShareSnapshotValue)
+		return NewShareSnapshotValue()
 	case "ShareUpdateKey":
-		m = new(ShareUpdateKey)
+		return NewShareUpdateKey()
 	case "ShareUpdateValue":
-		m = new(ShareUpdateValue)
-	default:
-		return nil
+		return NewShareUpdateValue()
 	}
-	m.SetDefaults()
-	return m
+	return nil
 }

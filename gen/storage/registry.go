@@ -18,41 +18,33 @@ const _ = codec.Generation6
 // none, or [kwire.ErrUnsupportedVersion] if all its versions have been
 // removed.
 func NewMetadataRecord(key int16) (kwire.Message, error) {
-	var m kwire.Message
 	switch key {
 	case 0:
-		m = new(RemoteLogSegmentMetadataRecord)
+		return NewRemoteLogSegmentMetadataRecord(), nil
 	case 1:
-		m = new(RemoteLogSegmentMetadataUpdateRecord)
+		return NewRemoteLogSegmentMetadataUpdateRecord(), nil
 	case 2:
-		m = new(RemotePartitionDeleteMetadataRecord)
+		return NewRemotePartitionDeleteMetadataRecord(), nil
 	case 3:
-		m = new(RemoteLogSegmentMetadataSnapshotRecord)
-	default:
-		return nil, codec.UnknownKey("metadata record", int16(key))
+		return NewRemoteLogSegmentMetadataSnapshotRecord(), nil
 	}
-	m.SetDefaults()
-	return m, nil
+	return nil, codec.UnknownKey("metadata record", int16(key))
 }
 
 // NewMessage returns a new message, given its name in the schemas, with all
 // fields set to their defaults. If there is none, it returns nil.
 func NewMessage(name string) kwire.Message {
-	var m kwire.Message
 	switch name {
 	case "ProducerSnapshot":
-		m = new(ProducerSnapshot)
+		return NewProducerSnapshot()
 	case "RemoteLogSegmentMetadataRecord":
-		m = new(RemoteLogSegmentMetadataRecord)
+		return NewRemoteLogSegmentMetadataRecord()
 	case "RemoteLogSegmentMetadataSnapshotRecord":
-		m = new(RemoteLogSegmentMetadataSnapshotRecord)
+		return NewRemoteLogSegmentMetadataSnapshotRecord()
 	case "RemoteLogSegmentMetadataUpdateRecord":
-		m = new(RemoteLogSegmentMetadataUpdateRecord)
+		return NewRemoteLogSegmentMetadataUpdateRecord()
 	case "RemotePartitionDeleteMetadataRecord":
-		m = new(RemotePartitionDeleteMetadataRecord)
-	default:
-		return nil
+		return NewRemotePartitionDeleteMetadataRecord()
 	}
-	m.SetDefaults()
-	return m
+	return nil
 }

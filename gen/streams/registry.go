@@ -16,13 +16,9 @@ const _ = codec.Generation6
 // NewMessage returns a new message, given its name in the schemas, with all
 // fields set to their defaults. If there is none, it returns nil.
 func NewMessage(name string) kwire.Message {
-	var m kwire.Message
 	switch name {
 	case "SubscriptionInfoData":
-		m = new(SubscriptionInfoData)
-	default:
-		return nil
+		return NewSubscriptionInfoData()
 	}
-	m.SetDefaults()
-	return m
+	return nil
 }

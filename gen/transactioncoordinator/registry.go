@@ -18,15 +18,11 @@ const _ = codec.Generation6
 // [kwire.ErrUnknownKey] if there is none, or [kwire.ErrUnsupportedVersion] if
 // all its versions have been removed.
 func NewCoordinatorKey(key int16) (kwire.Message, error) {
-	var m kwire.Message
 	switch key {
 	case 0:
-		m = new(TransactionLogKey)
-	default:
-		return nil, codec.UnknownKey("key of a coordinator record", int16(key))
+		return NewTransactionLogKey(), nil
 	}
-	m.SetDefaults()
-	return m, nil
+	return nil, codec.UnknownKey("key of a coordinator record", int16(key))
 }
 
 // NewCoordinatorValue returns a new value of a coordinator record with the
@@ -34,29 +30,21 @@ func NewCoordinatorKey(key int16) (kwire.Message, error) {
 // [kwire.ErrUnknownKey] if there is none, or [kwire.ErrUnsupportedVersion] if
 // all its versions have been removed.
 func NewCoordinatorValue(key int16) (kwire.Message, error) {
-	var m kwire.Message
 	switch key {
 	case 0:
-		m = new(TransactionLogValue)
-	default:
-		return nil, codec.UnknownKey("value of a coordinator record", int16(key))
+		return NewTransactionLogValue(), nil
 	}
-	m.SetDefaults()
-	return m, nil
+	return nil, codec.UnknownKey("value of a coordinator record", int16(key))
 }
 
 // NewMessage returns a new message, given its name in the schemas, with all
 // fields set to their defaults. If there is none, it returns nil.
 func NewMessage(name string) kwire.Message {
-	var m kwire.Message
 	switch name {
 	case "TransactionLogKey":
-		m = new(TransactionLogKey)
+		return NewTransactionLogKey()
 	case "TransactionLogValue":
-		m = new(TransactionLogValue)
-	default:
-		return nil
+		return NewTransactionLogValue()
 	}
-	m.SetDefaults()
-	return m
+	return nil
 }

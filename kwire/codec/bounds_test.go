@@ -87,8 +87,6 @@ func TestFieldsNeedExactlyTheirBytes(t *testing.T) {
 		"ArrayLen.Classic":  {arrayReader((*codec.Decoder).ArrayLen, codec.Classic), classic},
 		"ArrayLen.Compact":  {arrayReader((*codec.Decoder).ArrayLen, codec.Compact), compact},
 		"ArrayLen.Nullable": {arrayReader((*codec.Decoder).ArrayLen, codec.Nullable), classic},
-		"ClassicArrayLen":   {arrayReader((*codec.Decoder).ClassicArrayLen, codec.Classic), classic},
-		"CompactArrayLen":   {arrayReader((*codec.Decoder).CompactArrayLen, codec.Compact), compact},
 		"Bytes.Classic":     {readerInForm((*codec.Decoder).Bytes, codec.Classic), classic},
 		"Bytes.Compact":     {readerInForm((*codec.Decoder).Bytes, codec.Compact), compact},
 		"ClassicBytes":      {readerInForm((*codec.Decoder).ClassicBytes, codec.Classic), classic},
@@ -123,7 +121,7 @@ func checkTruncations(t *testing.T, read fieldReader, offset int, field []byte) 
 	for n := range len(followed) + 1 {
 		input := atOffset(offset, followed[:n])
 		var d codec.Decoder
-		d.Begin(input, 0)
+		d.Begin(nil, input, 0)
 
 		next := read(&d, input, offset)
 		err := failure(&d, next)
@@ -166,7 +164,7 @@ func TestLenientStringSkipsNegativeLength(t *testing.T) {
 	for _, digits := range []string{"fffe", "8000"} {
 		input := hextest.Bytes(t, digits)
 		var d codec.Decoder
-		d.Begin(input, kwire.Lenient)
+		d.Begin(nil, input, kwire.Lenient)
 		var s kwire.NullString
 
 		next := d.ClassicNullString(input, 0, &s, "F")
@@ -225,7 +223,7 @@ func TestExpectShortIgnoresLongInput(t *testing.T) {
 	const offset = 1 << 16
 	input := atOffset(offset, []byte("\x04abc"))
 	var d codec.Decoder
-	d.Begin(input, 0)
+	d.Begin(nil, input, 0)
 	var s string
 
 	d.ExpectShort(input)
@@ -236,10 +234,15 @@ func TestExpectShortIgnoresLongInput(t *testing.T) {
 	}
 }
 
-func TestMakeOuterReturnsEveryElement(t *testing.T) {
+func TestOuterArrayHasEveryElement(t *testing.T) {
 	for n := range 4 {
-		if got := codec.MakeOuter[int64](n, new(codec.Slab[int32])); len(got) != n || got == nil {
-			t.Errorf("got %#v, want %d elements", got, n)
+		input := append([]byte{byte(n + 1)}, make([]byte, n)...)
+		var list []int64
+
+		codec.OuterArray(new(codec.Decoder), input, 0, codec.Compact, 1, &list, new(codec.Slab[int32]), "F")
+
+		if len(list) != n || list == nil {
+			t.Errorf("got %#v, want %d elements", list, n)
 		}
 	}
 }
@@ -248,7 +251,7 @@ func TestStringsRejectCountBeforeAllocating(t *testing.T) {
 	const offset = 100
 	input := atOffset(offset, hextest.Bytes(t, "00000003 0000 0000"))
 	var d codec.Decoder
-	d.Begin(input, 0)
+	d.Begin(nil, input, 0)
 	var list []string
 
 	err := failure(&d, d.Strings(input, offset, codec.Classic, &list, nil, 1, "F"))

@@ -59,7 +59,12 @@ func (d *Decoder) nullLen(n, i, next int) (int, int, *kwire.Error) {
 // after an error and for null, which the form must allow.
 func (d *Decoder) count(b []byte, i int, form Form, size int, name string) (n, next int) {
 	return inlineCount(func() (n, next int) {
-		n, next = quickCount(b, i, form)
+		if form&Compact != 0 {
+			n, next = compactCount(b, i)
+		} else {
+			n, next = classicCount(b, i)
+		}
+
 		if n >= 0 && int64(n)*int64(size) <= int64(len(b)-next) {
 			return n, next
 		}
@@ -70,34 +75,21 @@ func (d *Decoder) count(b []byte, i int, form Form, size int, name string) (n, n
 	})
 }
 
-// inlineCount is [inline] for two results.
-func inlineCount(f func() (int, int)) (int, int) { return f() }
-
-// arrayLen is count as a call, for the generic functions that the compiler copies for each struct.
-//
-//go:noinline
-func (d *Decoder) arrayLen(b []byte, i int, form Form, size int, name string) (n, next int) {
-	return d.count(b, i, form, size, name)
-}
-
-// unread is what quickCount returns instead of a count. It differs from -1, which is null.
+// unread is what compactCount and classicCount return instead of a count. It differs from -1, which is null.
 const unread = -2
 
-// quickCount reads the count of an array or of bytes, unless it is truncated or a multibyte varint.
-func quickCount(b []byte, i int, form Form) (n, next int) {
-	if form&Compact == 0 {
-		return classicCount(b, i)
-	}
+// compactCount reads the count of an array or of bytes in compact form, unless it is truncated or a multibyte varint.
+func compactCount(b []byte, i int) (n, next int) {
 	if uint(i) < uint(len(b)) && b[i] < 0x80 {
 		return int(b[i]) - 1, i + 1
 	}
 	return unread, i
 }
 
-// classicCount is like quickCount for classic forms.
+// classicCount is like compactCount for classic forms.
 func classicCount(b []byte, i int) (n, next int) {
 	if i >= 0 && i <= len(b)-4 {
-		return int(int32(binary.BigEndian.Uint32(b[i : i+4]))), i + 4
+		return int(Run(b).Int32(i)), i + 4
 	}
 	return unread, i
 }

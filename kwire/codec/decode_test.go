@@ -71,7 +71,7 @@ func TestArrayLen(t *testing.T) {
 				}
 
 				var d codec.Decoder
-				d.Begin(input, flags)
+				d.Begin(nil, input, flags)
 				n, next := d.ArrayLen(input, 1, form, test.size, "Rows")
 				err := failure(&d, next)
 
@@ -93,7 +93,7 @@ func TestArrayLen(t *testing.T) {
 func checkFailed(t *testing.T, err error, n, next int) {
 	t.Helper()
 	e, isOurs := ourError(err)
-	if !isOurs || n != 0 || next >= 0 || e.Path != "Rows" || e.Message != "Orders" || e.Version != 4 || e.Offset < 1 {
+	if !isOurs || n != -1 || next >= 0 || e.Path != "Rows" || e.Message != "Orders" || e.Version != 4 || e.Offset < 1 {
 		t.Errorf("got %d and offset %d, error %v", n, next, err)
 	}
 }
@@ -137,8 +137,8 @@ func TestBytes(t *testing.T) {
 			}
 
 			var d codec.Decoder
-			d.Begin(input, 0)
-			got := []byte("before")
+			d.Begin(nil, input, 0)
+			var got []byte
 			next := d.Bytes(input, 1, form, &got, "Content")
 			err := failure(&d, next)
 
@@ -193,7 +193,7 @@ func TestBytesLengths(t *testing.T) {
 			for _, more := range []int{0, 2, 70_000, 5 << 20} {
 				input := slices.Concat(whole, bytes.Repeat([]byte{0xff}, more))
 				var d codec.Decoder
-				d.Begin(input, 0)
+				d.Begin(nil, input, 0)
 				var got []byte
 				next := d.Bytes(input, 2, form, &got, "Content")
 				if next != len(whole) || !bytes.Equal(got, content) || cap(got) != test.n {
@@ -207,7 +207,7 @@ func TestBytesLengths(t *testing.T) {
 			}
 			var d codec.Decoder
 			input := whole[:len(whole)-1]
-			d.Begin(input, 0)
+			d.Begin(nil, input, 0)
 			var got []byte
 			err := failure(&d, d.Bytes(input, 2, form, &got, "Content"))
 			want := fmt.Sprintf("Orders v4: Content at byte %d: need %d byte", 2+len(length), test.n)
@@ -251,7 +251,7 @@ func TestNullAtStart(t *testing.T) {
 		for _, filler := range []string{"00", "0002", "000002", "01", "80", "81", "8101", "0181", "ff"} {
 			input := append(bytes.Clone(null), bytes.Repeat(hextest.Bytes(t, filler), 20000)...)
 			var d codec.Decoder
-			got := []byte("before")
+			var got []byte
 			if next := d.Bytes(input, 0, form|codec.Nullable, &got, "Content"); next != len(null) || got != nil {
 				t.Errorf("form %d before %s: got %d bytes up to byte %d", form, filler, len(got), next)
 			}
@@ -298,7 +298,7 @@ func TestMarkers(t *testing.T) {
 		input := hextest.Bytes(t, test.bytes)
 		for flags, want := range map[kwire.DecodeFlags]error{0: test.strict, kwire.Lenient: test.lenient} {
 			var d codec.Decoder
-			d.Begin(input, flags)
+			d.Begin(nil, input, flags)
 			read := d.Present
 			if test.tagged {
 				read = d.TagPresent

@@ -126,7 +126,7 @@ func TestErrorTexts(t *testing.T) {
 	} {
 		b := append([]byte{9}, hextest.Bytes(t, test.input)...)
 		var d codec.Decoder
-		d.Begin(b, 0)
+		d.Begin(nil, b, 0)
 		next := test.read(&d, b)
 		if err := failure(&d, next); err == nil || err.Error() != "Orders v4: "+test.want {
 			t.Errorf("%s: got error %v\nwant Orders v4: %s", test.input, err, test.want)

@@ -37,7 +37,7 @@ func checkInts[T codec.Integer](t *testing.T, list []T, digits string) {
 
 		for _, slab := range []*codec.Slab[T]{nil, new(codec.Slab[T])} {
 			var d codec.Decoder
-			d.Begin(got, 0)
+			d.Begin(nil, got, 0)
 			var back []T
 			if next := codec.Ints(&d, got, 1, form, &back, slab, 1, "Rows"); next != len(got) {
 				t.Errorf("%T: decoding ends at byte %d, want %d", list, next, len(got))
@@ -76,19 +76,14 @@ func TestInt32s(t *testing.T) {
 			t.Errorf("%d numbers are written as %x, want %x", n, got, compact)
 		}
 
-		for _, before := range [][]int32{nil, {}, {1}, make([]int32, 300)} {
-			var d codec.Decoder
-			var slab codec.Slab[int32]
-			got := before
-			next := d.ClassicInt32s(classic, 0, &got, &slab, 2, "Rows")
-			if next != len(classic) || got == nil || !cmp.Equal(got, list) {
-				t.Errorf("%d numbers are read as %v up to byte %d", n, got, next)
-			}
-			got = before
-			next = d.CompactInt32s(compact, 0, &got, &slab, 2, "Rows")
-			if next != len(compact) || got == nil || !cmp.Equal(got, list) {
-				t.Errorf("%d numbers are read as %v up to byte %d", n, got, next)
-			}
+		var d codec.Decoder
+		var slab codec.Slab[int32]
+		var fromClassic, fromCompact []int32
+		if next := d.ClassicInt32s(classic, 0, &fromClassic, &slab, 2, "Rows"); next != len(classic) || !cmp.Equal(fromClassic, list) {
+			t.Errorf("%d numbers are read as %v up to byte %d", n, fromClassic, next)
+		}
+		if next := d.CompactInt32s(compact, 0, &fromCompact, &slab, 2, "Rows"); next != len(compact) || !cmp.Equal(fromCompact, list) {
+			t.Errorf("%d numbers are read as %v up to byte %d", n, fromCompact, next)
 		}
 	}
 }
@@ -230,30 +225,18 @@ func TestStringElements(t *testing.T) {
 	}
 }
 
-// checkAgain decodes arrays of zeros into lists with different previous
-// content. Memory must be reused if it is large enough. Null must become nil,
-// and an empty array must not become nil.
-func checkAgain[T any](t *testing.T, size int,
+// checkLengths decodes arrays of zeros. Null must be nil, and an empty array must not.
+func checkLengths[T any](t *testing.T, size int,
 	decode func(d *codec.Decoder, b []byte, form codec.Form, list *[]T, slab *codec.Slab[T]) int) {
 	t.Helper()
-	held := make([]T, 3, 4)
 	for _, slab := range []*codec.Slab[T]{nil, new(codec.Slab[T])} {
 		for n := range 6 {
 			for form, input := range forms(t, n, strings.Repeat("00", n*size)) {
-				for _, before := range [][]T{nil, held[:0:0], held} {
-					var d codec.Decoder
-					got := before
-					next := decode(&d, input, form, &got, slab)
-					if next != len(input) || got == nil || len(got) != n {
-						t.Errorf("%T, form %d, %d elements into %d: got %d elements, is nil: %v, up to byte %d",
-							got, form, n, len(before), len(got), got == nil, next)
-					}
-					if n > 0 && n <= cap(before) && &got[0] != &before[0] {
-						t.Errorf("%T: %d elements did not reuse memory with capacity %d", got, n, cap(before))
-					}
-					if cap(before) < n && cap(got) != n {
-						t.Errorf("%T: new memory for %d elements has capacity %d", got, n, cap(got))
-					}
+				var d codec.Decoder
+				var got []T
+				next := decode(&d, input, form, &got, slab)
+				if next != len(input) || got == nil || len(got) != n || cap(got) != n {
+					t.Errorf("%T, form %d, %d elements: got %#v with capacity %d, up to byte %d", got, form, n, got, cap(got), next)
 				}
 			}
 		}
@@ -263,46 +246,41 @@ func checkAgain[T any](t *testing.T, size int,
 				continue
 			}
 			var d codec.Decoder
-			got := held
+			var got []T
 			if next := decode(&d, input, form, &got, slab); next != len(input) || got != nil {
-				t.Errorf("%T, form %d, null into 3 elements: got %d elements up to byte %d, want nil",
+				t.Errorf("%T, form %d, null: got %d elements up to byte %d, want nil",
 					got, form, len(got), next)
 			}
 		}
 	}
 }
 
-// TestListsAgain: the result must not depend on the previous content of the
-// list.
-func TestListsAgain(t *testing.T) {
-	checkAgain(t, 1, func(d *codec.Decoder, b []byte, form codec.Form, list *[]int8, slab *codec.Slab[int8]) int {
+func TestListsHaveExactlyTheirLength(t *testing.T) {
+	checkLengths(t, 1, func(d *codec.Decoder, b []byte, form codec.Form, list *[]int8, slab *codec.Slab[int8]) int {
 		return codec.Ints(d, b, 0, form, list, slab, 2, "Rows")
 	})
-	checkAgain(t, 8, func(d *codec.Decoder, b []byte, form codec.Form, list *[]int64, slab *codec.Slab[int64]) int {
+	checkLengths(t, 8, func(d *codec.Decoder, b []byte, form codec.Form, list *[]int64, slab *codec.Slab[int64]) int {
 		return codec.Ints(d, b, 0, form, list, slab, 2, "Rows")
 	})
-	checkAgain(t, 1, func(d *codec.Decoder, b []byte, form codec.Form, list *[]bool, slab *codec.Slab[bool]) int {
+	checkLengths(t, 1, func(d *codec.Decoder, b []byte, form codec.Form, list *[]bool, slab *codec.Slab[bool]) int {
 		return d.Bools(b, 0, form, list, slab, 2, "Rows")
 	})
-	checkAgain(t, 8, func(d *codec.Decoder, b []byte, form codec.Form, list *[]float64, slab *codec.Slab[float64]) int {
+	checkLengths(t, 8, func(d *codec.Decoder, b []byte, form codec.Form, list *[]float64, slab *codec.Slab[float64]) int {
 		return d.Floats(b, 0, form, list, slab, 2, "Rows")
 	})
-	checkAgain(t, 16,
+	checkLengths(t, 16,
 		func(d *codec.Decoder, b []byte, form codec.Form, list *[]kwire.UUID, slab *codec.Slab[kwire.UUID]) int {
 			return d.UUIDs(b, 0, form, list, slab, 2, "Rows")
 		})
 }
 
-// TestInt32sAgain is like TestListsAgain for the fast functions for int32. They
-// always allocate new memory from a slab.
-func TestInt32sAgain(t *testing.T) {
-	held := []int32{7, 7, 7, 7}[:3]
+func TestInt32sHaveExactlyTheirLength(t *testing.T) {
 	for n := range 6 {
 		for form, input := range forms(t, n, strings.Repeat("00", 4*n)) {
 			var slab codec.Slab[int32]
-			for _, before := range [][]int32{nil, held[:0:0], held, nil} {
+			for range 4 { // the later lists come from the chunk of the first
 				var d codec.Decoder
-				got := before
+				var got []int32
 				read := d.ClassicInt32s
 				if form&codec.Compact != 0 {
 					read = d.CompactInt32s
@@ -312,10 +290,7 @@ func TestInt32sAgain(t *testing.T) {
 				if next != len(input) || got == nil || !cmp.Equal(got, make([]int32, n)) {
 					t.Errorf("form %d, %d elements: got %v up to byte %d", form, n, got, next)
 				}
-				if n > 0 && n <= cap(before) && &got[0] != &before[0] {
-					t.Errorf("%d elements did not reuse memory with capacity %d", n, cap(before))
-				}
-				if cap(before) < n && cap(got) != n {
+				if cap(got) != n {
 					t.Errorf("new memory for %d elements has capacity %d", n, cap(got))
 				}
 			}

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"unsafe"
 
 	"github.com/kgen-go/kgen/internal/testing/hextest"
 	"github.com/kgen-go/kgen/kwire"
@@ -138,13 +137,12 @@ func checkString(t *testing.T, form codec.Form, s kwire.NullString, input []byte
 		err [3]error,
 		next [3]int,
 	) {
-		null, valid, plain = kwire.StringOf("before"), kwire.NullString{}, "before"
 		next[0] = d.NullString(b, i, form, &null, "Null")
 		err[0] = failure(d, next[0])
-		d.Begin(b, 0)
+		d.Begin(nil, b, 0)
 		next[1] = d.ValidString(b, i, form, &valid, "Valid")
 		err[1] = failure(d, next[1])
-		d.Begin(b, 0)
+		d.Begin(nil, b, 0)
 		next[2] = d.String(b, i, form, &plain, "Plain")
 		err[2] = failure(d, next[2])
 		return null, valid, plain, err, next
@@ -153,7 +151,7 @@ func checkString(t *testing.T, form codec.Form, s kwire.NullString, input []byte
 	whole := append(append([]byte{9}, input...), 9)
 	end := len(whole) - 1
 	var d codec.Decoder
-	d.Begin(whole, 0)
+	d.Begin(nil, whole, 0)
 	null, valid, plain, errs, next := methods(&d, whole, 1)
 
 	if errs[0] != nil || next[0] != end || null != s {
@@ -170,7 +168,7 @@ func checkString(t *testing.T, form codec.Form, s kwire.NullString, input []byte
 	for n := 0; n < len(input); n += 1 + n/100 {
 		var d codec.Decoder
 		cut := input[:n]
-		d.Begin(cut, 0)
+		d.Begin(nil, cut, 0)
 		_, _, _, errs, _ := methods(&d, cut, 0)
 		for j, name := range []string{"Null", "Valid", "Plain"} {
 			if e, isOurs := ourError(errs[j]); !isOurs || e.Err != kwire.ErrShortBuffer || e.Path != name {
@@ -180,44 +178,36 @@ func checkString(t *testing.T, form codec.Form, s kwire.NullString, input []byte
 	}
 }
 
-// TestStringsAgain: the result must not depend on the previous value of the
-// field. The string is at the start and end of the input, and is decoded with
-// and without copying.
-func TestStringsAgain(t *testing.T) {
+// The string is at the start and end of the input, and is decoded with and without copying.
+func TestStringsOfEveryLength(t *testing.T) {
 	values := []kwire.NullString{{}, kwire.StringOf("")}
 	for _, n := range []int{1, 2, 126, 127, 128, 1025} {
-		values = append(values, kwire.StringOf(strings.Repeat("a", n)), kwire.StringOf(strings.Repeat("b", n)))
+		values = append(values, kwire.StringOf(strings.Repeat("a", n)))
 	}
 
 	for _, form := range []codec.Form{codec.Classic, codec.Compact} {
 		for _, flags := range []kwire.DecodeFlags{0, kwire.AliasStrings} {
 			for _, value := range values {
-				for _, before := range values {
-					var e codec.Encoder
-					input := e.NullString(nil, form, value, "Name")
+				var e codec.Encoder
+				input := e.NullString(nil, form, value, "Name")
+				check := func(method string, got kwire.NullString, next int) {
+					if next != len(input) || got != value {
+						t.Errorf("%s, form %d, flags %d: got %.3v up to byte %d, want %.3v up to %d",
+							method, form, flags, got, next, value, len(input))
+					}
+				}
+				var d codec.Decoder
+				d.Begin(nil, input, flags)
+				var null, valid kwire.NullString
+				var plain string
 
-					var d codec.Decoder
-					d.Begin(input, flags)
-					got := before
-					if next := d.NullString(input, 0, form, &got, "Name"); next != len(input) || got != value {
-						t.Errorf("form %d, flags %d: %.3v became %.3v up to byte %d of %d",
-							form, flags, before, got, next, len(input))
-					}
-
-					if !value.Valid {
-						continue
-					}
-					got = before
-					if next := d.ValidString(input, 0, form, &got, "Name"); next != len(input) || got != value {
-						t.Errorf("form %d, flags %d: %.3v became valid %.3v up to byte %d",
-							form, flags, before, got, next)
-					}
-
-					plain := before.Value
-					if next := d.String(input, 0, form, &plain, "Name"); next != len(input) || plain != value.Value {
-						t.Errorf("form %d, flags %d: %.3q became %.3q up to byte %d",
-							form, flags, before.Value, plain, next)
-					}
+				next := d.NullString(input, 0, form, &null, "Name")
+				check("NullString", null, next)
+				if value.Valid {
+					next = d.ValidString(input, 0, form, &valid, "Name")
+					check("ValidString", valid, next)
+					next = d.String(input, 0, form, &plain, "Name")
+					check("String", kwire.StringOf(plain), next)
 				}
 			}
 		}
@@ -225,8 +215,7 @@ func TestStringsAgain(t *testing.T) {
 }
 
 // TestStringsInRow: strings must be correct if they are copied to the same
-// chunk as a previous one. If a field already has the value, it must not be
-// copied again.
+// chunk as a previous one.
 func TestStringsInRow(t *testing.T) {
 	for _, form := range []codec.Form{codec.Classic, codec.Compact} {
 		for _, n := range []int{1, 126, 127, 200} {
@@ -245,13 +234,6 @@ func TestStringsInRow(t *testing.T) {
 			if next := d.String(input, i, form, &second, "Second"); next != len(input) || second != want {
 				t.Errorf("form %d, %d bytes: got %q up to byte %d", form, n, second, next)
 			}
-
-			held, heldNull := unsafe.StringData(second), unsafe.StringData(null.Value)
-			d.String(input, i, form, &second, "Second")
-			d.NullString(input, i, form, &null, "Second")
-			if unsafe.StringData(second) != held || unsafe.StringData(null.Value) != heldNull {
-				t.Errorf("form %d, %d bytes: the string was copied although the field already has the value", form, n)
-			}
 		}
 	}
 }
@@ -268,7 +250,7 @@ func TestFullChunk(t *testing.T) {
 				input := append(e.Strings(nil, form, want, "Words"), make([]byte, 1000)...)
 
 				var d codec.Decoder
-				d.Begin(input, 0)
+				d.Begin(nil, input, 0)
 				var got []string
 				if d.Strings(input, 0, form, &got, nil, 1, "Words"); !slices.Equal(got, want) {
 					t.Fatalf("form %d: strings of %d and %d bytes became %d and %d",
@@ -291,12 +273,12 @@ func TestPaddedStrings(t *testing.T) {
 	} {
 		input := hextest.Bytes(t, text)
 		var d codec.Decoder
-		got := kwire.StringOf("before")
+		var got kwire.NullString
 		if next := d.NullString(input, 0, codec.Compact, &got, "Name"); next != len(input) || got != want {
 			t.Errorf("%s: got %v up to byte %d, want %v", text, got, next, want)
 		}
 
-		plain := "before"
+		var plain string
 		next := d.String(input, 0, codec.Compact, &plain, "Name")
 		if (want.Valid && (next != len(input) || plain != want.Value)) ||
 			(!want.Valid && !errors.Is(failure(&d, next), kwire.ErrNullNotAllowed)) {
@@ -333,7 +315,7 @@ func TestStringChunks(t *testing.T) {
 	}
 
 	var d codec.Decoder
-	d.Begin(input, 0)
+	d.Begin(nil, input, 0)
 	var got []string
 	if i := d.Strings(input, 0, codec.Classic, &got, nil, 1, "Words"); i != len(input) || len(got) != len(want) {
 		t.Fatal(i, len(got))

@@ -50,7 +50,7 @@ func TestEmptyLinesBetweenSteps(t *testing.T) {
 			name:   "short steps stay together",
 			fields: []string{id, name, note},
 			method: "encode",
-			want:   []string{"b = binary.BigEndian.AppendUint32(b, uint32(m.Id))"},
+			want:   []string{"b = codec.AppendInt32(b, m.Id)"},
 		},
 		{
 			name:   "a run stands alone",
@@ -73,7 +73,7 @@ func TestEmptyLinesBetweenSteps(t *testing.T) {
 			fields: []string{id, items},
 			method: "encode",
 			want: []string{
-				"b = binary.BigEndian.AppendUint32(b, uint32(m.Id))",
+				"b = codec.AppendInt32(b, m.Id)",
 				"b = codec.AppendClassicLen(b, len(m.Items))",
 				"return b",
 			},
@@ -82,7 +82,7 @@ func TestEmptyLinesBetweenSteps(t *testing.T) {
 			name:   "so does the if statement around it",
 			fields: []string{id, fromVersion1(items)},
 			method: "decode",
-			want:   []string{"var n int", "if version >= 1 {", "return i"},
+			want:   []string{`m.Id, i = d.Int32(b, i, "Id")`, "if version >= 1 {", "return i"},
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {

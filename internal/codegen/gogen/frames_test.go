@@ -120,7 +120,7 @@ func TestConstructorsUseConstants(t *testing.T) {
 		"LoneResponse": "901",
 		"NoteRecord":   "900",
 	} {
-		if want := fmt.Sprintf("case %s:\n\t\tm = new(%s)", key, message); !strings.Contains(text, want) {
+		if want := fmt.Sprintf("case %s:\n\t\treturn New%s(), nil", key, message); !strings.Contains(text, want) {
 			t.Errorf("registry.go does not have %q", want)
 		}
 	}

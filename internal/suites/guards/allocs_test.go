@@ -18,7 +18,7 @@ const (
 	runs = 20
 	// chunk is the maximum size of an allocation for slices inside array
 	// elements.
-	chunk = 16 << 10
+	chunk = 14 << 10
 	// textChunk is the maximum size of an allocation for strings.
 	textChunk = 4 << 10
 	// smallChunks is the number of smaller chunks that precede full-size ones.
@@ -175,92 +175,38 @@ func TestHeaderAllocatesOnlyItsClientID(t *testing.T) {
 	}
 }
 
-func TestRepeatedDecodeAllocations(t *testing.T) {
-	forEachCase(t, func(t *testing.T, c workload.Case) {
-		m := c.New()
-		decode := func() error { return m.Decode(c.Wire, c.Version) }
-		limit := 0
-		if hasUnknownTags[c.Name] {
-			limit = kinds + memoryOf(decode)/chunk
-		}
-		atMost(t, "Decode into the same value", limit, decode)
-	})
+// inArena returns a function that decodes into m, each time with the same memory.
+func inArena(m kwire.Message, body []byte, version int16, flags kwire.DecodeFlags) func() error {
+	var arena kwire.Arena
+	return func() error {
+		arena.Reset()
+		return m.DecodeIn(&arena, body, version, flags)
+	}
 }
 
-// In every API, decoding into a used message allocates only for strings that changed,
-// and those of a short message share one allocation.
-func TestRepeatedDecodeOfAllAPIs(t *testing.T) {
-	samples, err := workload.Samples()
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	for _, s := range samples {
-		if s.Elements > 1 {
-			continue
+// An arena allocates only for strings, which outlast it, and for unknown tagged fields.
+func TestArenaAllocations(t *testing.T) {
+	forEachCase(t, func(t *testing.T, c workload.Case) {
+		alias, limit := inArena(c.New(), c.Wire, c.Version, kwire.AliasStrings), 0
+		if hasUnknownTags[c.Name] {
+			limit = kinds + memoryOf(alias)/chunk
 		}
+		atMost(t, "DecodeIn with aliased strings", limit, alias)
 
-		c, err := s.Case()
-		if err != nil {
-			t.Fatal(err)
-		}
-		other, err := c.OtherValues()
-		if err != nil {
-			t.Fatal(err)
-		}
-
-		atMost(t, c.String()+", same strings", 0, func() error { return c.Message.Decode(c.Wire, c.Version) })
-		inputs, turn := [2][]byte{c.Wire, other}, 0
-		atMost(t, c.String()+", other strings", 1, func() error {
-			turn++
-			return c.Message.Decode(inputs[turn%2], c.Version)
-		})
-	}
+		limit += workload.FootprintOf(c.Message).Text / (textChunk * 3 / 4) // the end of a chunk may remain unused
+		atMost(t, "DecodeIn", limit, inArena(c.New(), c.Wire, c.Version, 0))
+	})
 }
 
 // The strings of a short message share one allocation even if they are in several tagged fields.
 func TestStringsInTaggedFieldsShareAnAllocation(t *testing.T) {
 	const version = 3
-	var inputs [2][]byte
-	for i, name := range []string{"group.version", "kraft.version"} {
-		m := kafka.NewApiVersionsResponse()
-		kwire.Add(&m.SupportedFeatures).Name = name
-		kwire.Add(&m.FinalizedFeatures).Name = name
-		inputs[i] = encode(t, m, version)
-	}
-
-	m, turn := kafka.NewApiVersionsResponse(), 0
-	atMost(t, "Decode into the same value", 1, func() error {
-		turn++
-		return m.Decode(inputs[turn%2], version)
-	})
-}
-
-// Decoding into a used message must also reuse the arrays and strings in tagged
-// fields.
-func TestRepeatedDecodeOfTaggedArrays(t *testing.T) {
 	m := kafka.NewApiVersionsResponse()
-	m.SupportedFeatures = []kafka.ApiVersionsResponseSupportedFeatureKey{{
-		Name:       "metadata.version",
-		MinVersion: 1,
-		MaxVersion: 25,
-	}}
-	m.FinalizedFeatures = []kafka.ApiVersionsResponseFinalizedFeatureKey{{
-		Name:            "metadata.version",
-		MaxVersionLevel: 25,
-		MinVersionLevel: 25,
-	}}
-	m.FinalizedFeaturesEpoch = 7
-	wire, err := m.Encode(nil, 3)
-	if err != nil {
-		t.Fatal(err)
-	}
+	kwire.Add(&m.SupportedFeatures).Name = "group.version"
+	kwire.Add(&m.FinalizedFeatures).Name = "kraft.version"
+	body := encode(t, m, version)
 
-	again := kafka.NewApiVersionsResponse()
-	atMost(t, "Decode into the same value", 0, func() error { return again.Decode(wire, 3) })
-	if len(again.SupportedFeatures) != 1 || again.FinalizedFeatures[0].Name != "metadata.version" {
-		t.Errorf("got %+v", again)
-	}
+	atMost(t, "Decode of two arrays and their strings", 3, func() error { return m.Decode(body, version) })
 }
 
 // atMost fails if f allocates more often than limit. It counts neither the first

@@ -92,6 +92,7 @@ func (c *checker) checkEncodingFails(s *sample, m kwire.Message, want ...refusal
 func (c *checker) checkDecodingFails(s *sample, m kwire.Message, want refusal) {
 	c.checkRefusal(s, "Decode", m.Decode(s.body, s.version), want)
 	c.checkRefusal(s, "DecodeWith", m.DecodeWith(s.body, s.version, kwire.Lenient), want)
+	c.checkRefusal(s, "DecodeIn", m.DecodeIn(&c.arena, s.body, s.version, 0), want)
 
 	if header, isHeader := m.(prefixDecoder); isHeader {
 		_, err := header.DecodePrefix(s.body, s.version, 0)

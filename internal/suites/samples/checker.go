@@ -25,6 +25,7 @@ type checker struct {
 	sampled  []int16        // the versions that get samples
 
 	used   kwire.Message // is reused for decoding all samples, in every version
+	arena  kwire.Arena
 	frames kframetest.Checker
 
 	counts

@@ -32,7 +32,8 @@ var faultyFetch = faultyMessage{
 		"a wrong offset for a count":  `want one in "Topics[`,
 		"lenient is strict":           "shuffled tags (flags 2): ",
 		"an error stays":              "decoded after an error (flags 0): MinBytes: got ",
-		"reuses a deleted element":    "decoded after elements were moved (flags 0): Topics[",
+		"writes to an old array":      "kept during the next Decode: Topics[",
+		"a wrong value in an arena":   "decoded with an arena: MinBytes: got ",
 		"slices share their capacity": "Topics[0].Partitions and Topics[1].Partitions share memory",
 		"aliases strings":             "RackId aliases the input",
 		"ignores AliasStrings":        "RackId does not alias the input",
@@ -116,8 +117,12 @@ func (m *fetch) Decode(src []byte, version int16) error { return m.DecodeWith(sr
 var failed *fetch
 
 func (m *fetch) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+func (m *fetch) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil {
-		return m.correct().DecodeWith(src, version, flags)
+		return m.correct().DecodeIn(arena, src, version, flags)
 	}
 
 	switch planted {
@@ -129,14 +134,14 @@ func (m *fetch) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) e
 		flags |= kwire.AliasStrings
 	case "ignores AliasStrings":
 		flags &^= kwire.AliasStrings
-	case "reuses a deleted element":
-		m.Topics = m.Topics[:cap(m.Topics)]
+	case "writes to an old array":
+		clear(m.Topics)
 	}
 
 	hadFailed := failed == m
 	failed = nil
 	var e *kwire.Error
-	if errors.As(m.correct().DecodeWith(src, version, flags), &e) {
+	if errors.As(m.correct().DecodeIn(arena, src, version, flags), &e) {
 		failed = m
 		switch planted {
 		case "a wrong path when decoding":
@@ -154,7 +159,7 @@ func (m *fetch) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) e
 	switch {
 	case planted == "refuses a padded varint" && flags == 0 && m.isLongerThanNeeded(src, version):
 		return kwire.ErrBadVarint
-	case planted == "an error stays" && hadFailed:
+	case planted == "an error stays" && hadFailed, planted == "a wrong value in an arena" && arena != nil:
 		m.MinBytes++
 	case planted == "slices share their capacity" && len(m.Topics) >= 2:
 		first, second := &m.Topics[0].Partitions, &m.Topics[1].Partitions

@@ -33,7 +33,11 @@ func (m *header) EncodedSize(version int16) (int, error) { return m.correct().En
 func (m *header) Decode(src []byte, version int16) error { return m.correct().Decode(src, version) }
 
 func (m *header) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	return m.correct().DecodeWith(src, version, flags)
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+func (m *header) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.correct().DecodeIn(arena, src, version, flags)
 }
 
 func (m *header) Encode(dst []byte, version int16) ([]byte, error) {

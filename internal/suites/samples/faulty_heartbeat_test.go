@@ -85,15 +85,19 @@ func (m *heartbeat) EncodedSize(version int16) (int, error) {
 func (m *heartbeat) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
 
 func (m *heartbeat) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+func (m *heartbeat) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil && planted != "decodes into nil" {
-		return m.correct().DecodeWith(src, version, flags)
+		return m.correct().DecodeIn(arena, src, version, flags)
 	}
 	if planted == "decodes a negative version" {
 		version = max(version, 0)
 	}
 
 	before := m.GroupInstanceId
-	err := m.correct().DecodeWith(src, version, flags)
+	err := m.correct().DecodeIn(arena, src, version, flags)
 	switch {
 	case planted == "a wrong number":
 		m.GenerationId++

@@ -43,7 +43,11 @@ func (m *metadata) EncodedSize(version int16) (int, error) { return m.correct().
 func (m *metadata) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
 
 func (m *metadata) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	err := m.correct().DecodeWith(src, version, flags)
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+func (m *metadata) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
+	err := m.correct().DecodeIn(arena, src, version, flags)
 	switch {
 	case planted == "only 1 is true" && err == nil && version == 4 && flags == 0:
 		m.AllowAutoTopicCreation = src[len(src)-1] == 1

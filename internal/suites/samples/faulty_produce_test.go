@@ -31,7 +31,11 @@ func (m *produce) EncodedSize(version int16) (int, error) { return m.correct().E
 func (m *produce) Decode(src []byte, version int16) error { return m.correct().Decode(src, version) }
 
 func (m *produce) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
-	return m.correct().DecodeWith(src, version, flags)
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+func (m *produce) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.correct().DecodeIn(arena, src, version, flags)
 }
 
 func (m *produce) Encode(dst []byte, version int16) ([]byte, error) {

@@ -3,10 +3,8 @@ package samples
 import (
 	"math/rand/v2"
 	"runtime"
-	"slices"
 	"weak"
 
-	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/model/value"
 	"github.com/kgen-go/kgen/internal/testing/randomvalue"
 )
@@ -18,15 +16,16 @@ const (
 	reusesPerCheck = 200
 )
 
-// release decodes random values of random versions into one message, each from its own
-// buffer. The message must keep none of these buffers alive but the last.
+// release decodes random values of random versions into one message and arena, each from its own
+// buffer. They must keep none of these buffers alive but the last.
 func (c *checker) release(r *rand.Rand) {
 	var inputs []weak.Pointer[byte]
 	decode := func(body []byte, version int16) error {
 		// The runtime packs smaller allocations together, and frees them together.
 		input := append(make([]byte, 0, len(body)+16), body...)
 		inputs = append(inputs, weak.Make(&input[:1][0]))
-		return c.used.Decode(input, version)
+		c.arena.Reset()
+		return c.used.DecodeIn(&c.arena, input, version, 0)
 	}
 
 	for round := 1; round <= reuses; round++ {
@@ -47,7 +46,7 @@ func (c *checker) release(r *rand.Rand) {
 			}
 		}
 		if err := decode(s.body, s.version); err != nil {
-			c.problem(s, "decoded into a used value: %v", err)
+			c.problem(s, "decoded with an arena: %v", err)
 			return
 		}
 
@@ -60,34 +59,14 @@ func (c *checker) release(r *rand.Rand) {
 	}
 }
 
-// releasedSample returns a random sample, of which Decode promises to release everything.
+// releasedSample returns a random sample of any version.
 func (c *checker) releasedSample(r *rand.Rand) (s *sample, err error) {
 	versions := int(c.m.Valid.High-c.m.Valid.Low) + 1
 	version := c.m.Valid.Low + int16(r.IntN(versions))
 
 	s = &sample{version: version, value: randomvalue.Message(r, c.m, version)}
-	removeKeptTags(s.value)
 	s.body, err = value.Append(nil, c.m, s.value, version)
 	return s, err
-}
-
-// removeKeptTags removes the unknown tags from the structs in v that have no bytes field.
-func removeKeptTags(v any) {
-	switch v := v.(type) {
-	case []any:
-		for _, element := range v {
-			removeKeptTags(element)
-		}
-	case *value.Struct:
-		if !slices.ContainsFunc(v.Type.Fields, isBytes) {
-			v.Unknown = nil
-		}
-		removeKeptTags(v.Fields)
-	}
-}
-
-func isBytes(f *model.Field) bool {
-	return isInGo(f) && (f.Type.Kind == model.Bytes || f.Type.Kind == model.Records)
 }
 
 // countAlive collects garbage, and returns the number of inputs that survive.

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/testing/randomvalue"
@@ -130,7 +131,30 @@ func TestBytesReferToInput(t *testing.T) {
 	}
 }
 
-// Decoding the same message into a used value must not allocate. The same
+func TestDecodeLeavesOldArraysAlone(t *testing.T) {
+	const version = 12
+	want, m := brokers(t), brokers(t)
+	body, err := want.Encode(nil, version)
+	if err != nil {
+		t.Fatal(err)
+	}
+	kept := m.Topics[0].Partitions
+	kept[1].IsrNodes = kept[1].ReplicaNodes
+	kept[1].ReplicaNodes[0] = 77
+
+	if err := m.Decode(body, version); err != nil {
+		t.Fatal(err)
+	}
+
+	if diff := cmp.Diff(want.Topics, m.Topics, cmpopts.EquateEmpty()); diff != "" {
+		t.Errorf("the decoded topics (-want +got):\n%s", diff)
+	}
+	if diff := cmp.Diff([]int32{77, 1}, kept[1].IsrNodes); diff != "" {
+		t.Errorf("the kept replicas (-want +got):\n%s", diff)
+	}
+}
+
+// Decoding the same message with a used arena must not allocate. The same
 // applies to encoding into a buffer that is large enough.
 func TestReuseStopsAllocating(t *testing.T) {
 	for _, version := range []int16{7, 12} {
@@ -144,9 +168,11 @@ func TestReuseStopsAllocating(t *testing.T) {
 				version, len(b), cap(b))
 		}
 
+		var arena kwire.Arena
 		m := kafka.NewMetadataResponse()
 		decode := func() {
-			if err := m.Decode(b, version); err != nil {
+			arena.Reset()
+			if err := m.DecodeIn(&arena, b, version, 0); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -166,7 +192,7 @@ func TestReuseStopsAllocating(t *testing.T) {
 	}
 }
 
-func TestSameShapeDoesNotAllocate(t *testing.T) {
+func TestArenaStopsAllocatingForEveryMessage(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	for _, c := range committed(t) {
 		for version := c.model.Valid.Low; version <= c.model.Valid.High; version++ {
@@ -178,8 +204,12 @@ func TestSameShapeDoesNotAllocate(t *testing.T) {
 				t.Fatal(err)
 			}
 
+			var arena kwire.Arena
 			m := c.create()
-			allocs := testing.AllocsPerRun(20, func() { err = m.Decode(input, version) })
+			allocs := testing.AllocsPerRun(20, func() {
+				arena.Reset()
+				err = m.DecodeIn(&arena, input, version, kwire.AliasStrings)
+			})
 			if allocs > 0 || err != nil {
 				t.Errorf("%s v%d: decoding again allocates %v times, error %v", c.model.Name, version, allocs, err)
 			}

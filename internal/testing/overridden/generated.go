@@ -52,68 +52,56 @@ func (k Key) String() string {
 // their defaults. The error is [kwire.ErrUnknownKey] if there is none, or
 // [kwire.ErrUnsupportedVersion] if all its versions have been removed.
 func NewRequest(key Key) (kwire.Message, error) {
-	var m kwire.Message
 	switch key {
 	case KeyOffsetFetch:
-		m = new(OffsetFetchRequest)
+		return NewOffsetFetchRequest(), nil
 	case KeyFindCoordinator:
-		m = new(FindCoordinatorRequest)
+		return NewFindCoordinatorRequest(), nil
 	case KeyLeaveGroup:
-		m = new(LeaveGroupRequest)
-	default:
-		return nil, codec.UnknownKey("request", int16(key))
+		return NewLeaveGroupRequest(), nil
 	}
-	m.SetDefaults()
-	return m, nil
+	return nil, codec.UnknownKey("request", int16(key))
 }
 
 // NewResponse returns a new response with the given key, with all fields set
 // to their defaults. The error is [kwire.ErrUnknownKey] if there is none, or
 // [kwire.ErrUnsupportedVersion] if all its versions have been removed.
 func NewResponse(key Key) (kwire.Message, error) {
-	var m kwire.Message
 	switch key {
 	case KeyOffsetFetch:
-		m = new(OffsetFetchResponse)
+		return NewOffsetFetchResponse(), nil
 	case KeyFindCoordinator:
-		m = new(FindCoordinatorResponse)
+		return NewFindCoordinatorResponse(), nil
 	case KeyLeaveGroup:
-		m = new(LeaveGroupResponse)
-	default:
-		return nil, codec.UnknownKey("response", int16(key))
+		return NewLeaveGroupResponse(), nil
 	}
-	m.SetDefaults()
-	return m, nil
+	return nil, codec.UnknownKey("response", int16(key))
 }
 
 // NewMessage returns a new message, given its name in the schemas, with all
 // fields set to their defaults. If there is none, it returns nil.
 func NewMessage(name string) kwire.Message {
-	var m kwire.Message
 	switch name {
 	case "FindCoordinatorRequest":
-		m = new(FindCoordinatorRequest)
+		return NewFindCoordinatorRequest()
 	case "FindCoordinatorResponse":
-		m = new(FindCoordinatorResponse)
+		return NewFindCoordinatorResponse()
 	case "Lease":
-		m = new(Lease)
+		return NewLease()
 	case "LeaveGroupRequest":
-		m = new(LeaveGroupRequest)
+		return NewLeaveGroupRequest()
 	case "LeaveGroupResponse":
-		m = new(LeaveGroupResponse)
+		return NewLeaveGroupResponse()
 	case "OffsetFetchRequest":
-		m = new(OffsetFetchRequest)
+		return NewOffsetFetchRequest()
 	case "OffsetFetchResponse":
-		m = new(OffsetFetchResponse)
+		return NewOffsetFetchResponse()
 	case "RequestHeader":
-		m = new(RequestHeader)
+		return NewRequestHeader()
 	case "ResponseHeader":
-		m = new(ResponseHeader)
-	default:
-		return nil
+		return NewResponseHeader()
 	}
-	m.SetDefaults()
-	return m
+	return nil
 }
 
 // AppendRequest appends a request to dst as a frame: size, header and body.
@@ -966,7 +954,7 @@ func (m *Lease) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *
 			i = d.InField(m.Holder.decode(d, b, i, version), "Holder")
 		}
 	} else {
-		m.Holder = new(LeaseParty)
+		m.Holder = codec.NewAlone[LeaseParty](d)
 	}
 
 	i = codec.Array(d, b, i, codec.Classic, 1, &m.Waiters, "Waiters")

@@ -21,7 +21,7 @@ var fieldWords = strings.Fields(`
 	Id Count Offset Topic Name Host Port Rack Epoch Leader Partition Metadata Group State Total Limit
 	PreferredReplica Terrain Deferred Overridden Interrupt Mirror Err err Error Errors N n I J P B M D Src Dst Elem List
 	Version Flags Present Tag Tags Scratch Slabs Length Cap Math Binary Kwire Codec Fmt Bytes Slices Errno
-	Encode Decode DecodeWith DecodePrefix EncodeBuffers EncodedSize Info SetDefaults UnknownTags
+	Encode Decode DecodeIn DecodeWith DecodePrefix EncodeBuffers EncodedSize Info SetDefaults UnknownTags
 	Type Func Range Map Chan Select Defer Go Var Struct Fallthrough Len Append Nil Any String Int32 Uint8 Float64 Bool
 	lowerCase clusterId URL IPv4 A1 X2Y`)
 

@@ -54,52 +54,40 @@ func (k Key) String() string {
 // their defaults. The error is [kwire.ErrUnknownKey] if there is none, or
 // [kwire.ErrUnsupportedVersion] if all its versions have been removed.
 func NewRequest(key Key) (kwire.Message, error) {
-	var m kwire.Message
 	switch key {
 	case KeyFetch:
-		m = new(FetchRequest)
-	default:
-		return nil, codec.UnknownKey("request", int16(key))
+		return NewFetchRequest(), nil
 	}
-	m.SetDefaults()
-	return m, nil
+	return nil, codec.UnknownKey("request", int16(key))
 }
 
 // NewResponse returns a new response with the given key, with all fields set
 // to their defaults. The error is [kwire.ErrUnknownKey] if there is none, or
 // [kwire.ErrUnsupportedVersion] if all its versions have been removed.
 func NewResponse(key Key) (kwire.Message, error) {
-	var m kwire.Message
 	switch key {
 	case 89:
-		m = new(StreamsGroupDescribeResponse)
-	default:
-		return nil, codec.UnknownKey("response", int16(key))
+		return NewStreamsGroupDescribeResponse(), nil
 	}
-	m.SetDefaults()
-	return m, nil
+	return nil, codec.UnknownKey("response", int16(key))
 }
 
 // NewMessage returns a new message, given its name in the schemas, with all
 // fields set to their defaults. If there is none, it returns nil.
 func NewMessage(name string) kwire.Message {
-	var m kwire.Message
 	switch name {
 	case "Batch":
-		m = new(Batch)
+		return NewBatch()
 	case "FetchRequest":
-		m = new(FetchRequest)
+		return NewFetchRequest()
 	case "RequestHeader":
-		m = new(RequestHeader)
+		return NewRequestHeader()
 	case "ResponseHeader":
-		m = new(ResponseHeader)
+		return NewResponseHeader()
 	case "StreamsGroupDescribeResponse":
-		m = new(StreamsGroupDescribeResponse)
-	default:
-		return nil
+		return NewStreamsGroupDescribeResponse()
 	}
-	m.SetDefaults()
-	return m
+	return nil
 }
 
 // AppendRequest appends a request to dst as a frame: size, header and body.
