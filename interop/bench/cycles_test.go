@@ -50,6 +50,7 @@ func untilCollection(tb testing.TB, op func() error, callsPerPoll int) (calls in
 			tb.Fatalf("no garbage collection in %v: the operation allocates too little, or GOGC is off", maxCycleTime)
 		}
 		repeat(tb, op, callsPerPoll)
+		yield()
 	}
 	return calls
 }

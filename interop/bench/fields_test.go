@@ -7,6 +7,7 @@ import (
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/testing/workload"
+	"github.com/kgen-go/kgen/interop/bench/reuse"
 	"github.com/kgen-go/kgen/kframe"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
@@ -165,8 +166,8 @@ func BenchmarkFind(b *testing.B) {
 			})
 		}
 
-		again := w.New()
-		run(b, w, "decode-again", func() error { return again.Decode(w.Wire, w.Version) })
+		again, memory := w.New(), new(reuse.Memory)
+		run(b, w, "decode-again", func() error { return memory.Decode(again, w.Wire, w.Version) })
 	}
 }
 
@@ -183,9 +184,9 @@ func BenchmarkChange(b *testing.B) {
 			return err
 		})
 
-		again := w.New()
+		again, memory := w.New(), new(reuse.Memory)
 		run(b, w, "decode-again", func() error {
-			if err := again.Decode(w.Wire, w.Version); err != nil {
+			if err := memory.Decode(again, w.Wire, w.Version); err != nil {
 				return err
 			}
 			c.set(again)

@@ -26,6 +26,10 @@ var growHeap = sync.OnceFunc(func() {
 	runtime.GC()
 })
 
+// yield lets the collector's worker run, as a server does whenever it waits for its socket. With one
+// processor, the worker would otherwise wait up to 10 ms for a preemption, with write barriers on.
+func yield() { runtime.Gosched() }
+
 // A method times an operation, and reports the result as ns/op. Each method uses CPU time,
 // which other processes disturb less than wall time.
 type method func(b *testing.B, op func() error)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/interop/bench/reuse"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/records"
 )
@@ -87,10 +88,11 @@ func collectLikeFranzGo(src []byte) (all []*records.Record, _ error) {
 func kgenCollectReused(w Workload) func() (int, error) {
 	frame, resp := w.FetchFrame(FetchVersion), kafka.NewFetchResponse()
 	options := &records.Options{Buffer: new(records.Buffer)}
+	var memory reuse.Memory
 	var recs []records.Record
 
 	return func() (size int, err error) {
-		if _, err := kafka.DecodeResponse(frame, resp, FetchVersion); err != nil {
+		if _, err := memory.DecodeResponse(frame, resp, FetchVersion); err != nil {
 			return 0, err
 		}
 
@@ -127,9 +129,10 @@ func appendRecords(dst []records.Record, src []byte, options *records.Options) (
 func kgenStream(w Workload) func() (int, error) {
 	frame, resp := w.FetchFrame(FetchVersion), kafka.NewFetchResponse()
 	options := &records.Options{Buffer: new(records.Buffer)}
+	var memory reuse.Memory
 
 	return func() (size int, err error) {
-		if _, err := kafka.DecodeResponse(frame, resp, FetchVersion); err != nil {
+		if _, err := memory.DecodeResponse(frame, resp, FetchVersion); err != nil {
 			return 0, err
 		}
 

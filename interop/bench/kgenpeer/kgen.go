@@ -7,6 +7,7 @@ import (
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/testing/workload"
 	"github.com/kgen-go/kgen/interop/bench/peer"
+	"github.com/kgen-go/kgen/interop/bench/reuse"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -82,6 +83,7 @@ func load[T any, M message[T]](c workload.Case) (peer.Codec, error) {
 		return peer.Codec{}, err
 	}
 
+	var memory reuse.Memory
 	codec := peer.Codec{
 		Encode: func(dst []byte) []byte {
 			return must(m.Encode(dst, version))
@@ -101,7 +103,7 @@ func load[T any, M message[T]](c workload.Case) (peer.Codec, error) {
 		},
 		DecodeAgain: func(src []byte) error {
 			peer.Sink = again
-			return again.Decode(src, version)
+			return memory.Decode(again, src, version)
 		},
 		Message: m,
 		Input:   c.Wire,

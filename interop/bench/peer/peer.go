@@ -21,7 +21,7 @@ type Codec struct {
 	EncodeVectored func() [][]byte
 	// Decode decodes src into a new value and copies its strings. DecodeAlias
 	// also uses a new value, but its strings alias src. DecodeAgain uses the
-	// same value for each call.
+	// same value for each call, and reuses memory as far as the library can.
 	Decode, DecodeAlias, DecodeAgain func(src []byte) error
 
 	// Message is the decoded message in the library's own type.
@@ -55,6 +55,7 @@ type Replayer interface {
 	// Decode decodes f into a new message, and stores that in a slot.
 	Decode(slot int, f *traffic.Frame) error
 	// DecodeAgain decodes f into the message in a slot, which must have the type of f.
+	// It reuses memory, and so invalidates the messages of earlier calls.
 	DecodeAgain(slot int, f *traffic.Frame) error
 	// Encode appends the message in a slot, which must have been decoded from f.
 	Encode(dst []byte, slot int, f *traffic.Frame) []byte

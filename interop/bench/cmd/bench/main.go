@@ -94,7 +94,7 @@ func parseFlags(args []string) (options, error) {
 	flags.StringVar(&o.out, "out", "", "write the results to this `file` instead of bench/RESULTS.md")
 	flags.DurationVar(&o.limit, "limit", 0, "skip the passes that would end later than this after the start")
 	flags.BoolVar(&o.publish, "publish", false, "rewrite the tables in docs/performance.md and bench/README.md")
-	flags.BoolVar(&o.traffic, "traffic", false, "measure only the recorded traffic; with -publish, rewrite only its table")
+	flags.BoolVar(&o.traffic, "traffic", false, "measure only the recorded traffic; with -publish, rewrite only its tables")
 	quick := flags.Bool("quick", false, "measure only the main operations, with short samples")
 	if err := flags.Parse(args); err != nil {
 		return o, err

@@ -9,7 +9,13 @@ import (
 
 // headlineTables returns the tables of docs/performance.md.
 func headlineTables(res results) []*table {
-	return []*table{trafficTable(res), pathTable(res, "consume", consume), produceTable(res), messagesTable(res, bothKmsg...)}
+	return []*table{
+		trafficTable(res),
+		liveHeapTable(res),
+		pathTable(res, "consume", consume),
+		produceTable(res),
+		messagesTable(res, bothKmsg...),
+	}
 }
 
 // secondaryTables returns the tables of bench/README.md, except those of single workloads.
@@ -43,13 +49,13 @@ func publish(performance, readme string, res results) error {
 	return rewrite(readme, join(details...)+requestsConditions(res)+"\n"+conditions(res))
 }
 
-// publishTraffic rewrites only the table of recorded traffic, and its conditions.
+// publishTraffic rewrites only the tables of recorded traffic, and their conditions.
 func publishTraffic(performance string, res results) error {
-	t := trafficTable(res)
-	if err := checkPublishable(res, t); err != nil {
+	tables := []*table{trafficTable(res), liveHeapTable(res)}
+	if err := checkPublishable(res, tables...); err != nil {
 		return err
 	}
-	return rewrite(performance, join(t)+trafficConditions(res))
+	return rewrite(performance, join(tables...)+trafficConditions(res))
 }
 
 func checkPublishable(res results, tables ...*table) error {

@@ -10,21 +10,17 @@ import (
 func trafficTable(res results) *table {
 	t := newTable("traffic", "frames", "decode", "decode reused", "encode", "decode time",
 		"bytes, kgen", "bytes, kmsg", "bytes with reuse, kgen", "bytes with reuse, kmsg")
-	ratio := func(k key) figure { return ratioFigure(res.ratio(k, bothKmsg...)).boldAbove(1) }
-	perFrame := func(k key, unit string) series {
-		return combine(quotient, res.series(k, unit), res.series(k, "frames/op"))
-	}
-	allocated := func(k key) figure { return exactFigure(perFrame(k, "B/op"), 0) }
+	allocated := func(k key) figure { return exactFigure(perFrame(res, k, "B/op"), 0) }
 
 	for _, g := range traffic.Groups {
 		decode, reused := key{"TrafficDecode", g.ID(), "kgen"}, key{"TrafficReused", g.ID(), "kgen"}
 		t.row(
 			g.Name,
 			exactFigure(res.series(decode, "frames/op"), 0),
-			ratio(decode),
-			ratio(reused),
-			ratio(key{"TrafficEncode", g.ID(), "kgen"}),
-			timeFigure(perFrame(decode, "ns/op")),
+			kmsgRatio(res, decode),
+			kmsgRatio(res, reused),
+			kmsgRatio(res, key{"TrafficEncode", g.ID(), "kgen"}),
+			timeFigure(perFrame(res, decode, "ns/op")),
 			allocated(decode),
 			allocated(res.fastestKey(decode, bothKmsg...)),
 			allocated(reused),
@@ -34,7 +30,27 @@ func trafficTable(res results) *table {
 	return t
 }
 
-// trafficConditions returns a paragraph for the table, which can come from a run of its own.
+// liveHeapTable is like the first row of trafficTable, in a process with many small objects.
+func liveHeapTable(res results) *table {
+	t := newTable("live heap", "decode", "decode reused", "decode time", "time with an arena")
+	decode, reused := key{"TrafficLiveHeap", "decode", "kgen"}, key{"TrafficLiveHeap", "reused", "kgen"}
+	t.row(
+		"64 MiB of small objects",
+		kmsgRatio(res, decode),
+		kmsgRatio(res, reused),
+		timeFigure(perFrame(res, decode, "ns/op")),
+		timeFigure(perFrame(res, reused, "ns/op")),
+	)
+	return t
+}
+
+func kmsgRatio(res results, k key) figure { return ratioFigure(res.ratio(k, bothKmsg...)).boldAbove(1) }
+
+func perFrame(res results, k key, unit string) series {
+	return combine(quotient, res.series(k, unit), res.series(k, "frames/op"))
+}
+
+// trafficConditions returns a paragraph for both tables, which can come from a run of their own.
 func trafficConditions(res results) string {
 	c := res.conditions
 	return fmt.Sprintf("Replayed on %s with %s on %s, in %d passes with samples of at least %s.\n",
