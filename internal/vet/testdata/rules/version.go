@@ -12,6 +12,7 @@ func outOfRange(req *kafka.ProduceRequest, resp *kafka.ProduceResponse, header *
 	req.Encode(nil, dropped)                            // want ProduceRequest has no version 2 (supported: 3-
 	req.EncodedSize(99)                                 // want [version] no fix
 	resp.Decode(nil, -1)                                // want ProduceResponse has no version -1
+	resp.DecodeIn(nil, nil, -1, 0)                      // want ProduceResponse has no version -1
 	(*kafka.ProduceRequest).Encode(req, nil, 2)         // want [version]
 	kafka.AppendRequest(nil, 7, "", req, 2)             // want [version]
 	kafka.DecodeResponse(nil, resp, 2)                  // want [version]
