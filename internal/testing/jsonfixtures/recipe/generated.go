@@ -5,8 +5,6 @@
 package recipe
 
 import (
-	"encoding/binary"
-
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/codec"
 )
@@ -45,40 +43,32 @@ func (k Key) String() string {
 // their defaults. The error is [kwire.ErrUnknownKey] if there is none, or
 // [kwire.ErrUnsupportedVersion] if all its versions have been removed.
 func NewRequest(key Key) (kwire.Message, error) {
-	var m kwire.Message
 	switch key {
 	case KeyFetch:
-		m = new(FetchRequest)
-	default:
-		return nil, codec.UnknownKey("request", int16(key))
+		return NewFetchRequest(), nil
 	}
-	m.SetDefaults()
-	return m, nil
+	return nil, codec.UnknownKey("request", int16(key))
 }
 
 // NewMessage returns a new message, given its name in the schemas, with all
 // fields set to their defaults. If there is none, it returns nil.
 func NewMessage(name string) kwire.Message {
-	var m kwire.Message
 	switch name {
 	case "FetchRequest":
-		m = new(FetchRequest)
+		return NewFetchRequest()
 	case "RequestHeader":
-		m = new(RequestHeader)
+		return NewRequestHeader()
 	case "ResponseHeader":
-		m = new(ResponseHeader)
-	default:
-		return nil
+		return NewResponseHeader()
 	}
-	m.SetDefaults()
-	return m
+	return nil
 }
 
 // AppendRequest appends a request to dst as a frame: size, header and body.
 // After an error it returns dst unchanged. For a decoded request, use
 // [AppendRequestHeader], which keeps its header.
 func AppendRequest(dst []byte, correlationID int32, clientID string, body kwire.Message, version int16) ([]byte, error) {
-	header, headerVersion, err := requestHeader(correlationID, clientID, body, version)
+	header, headerVersion, err := kgenRequestHeader(correlationID, clientID, body, version)
 	if err != nil {
 		return dst, err
 	}
@@ -88,14 +78,14 @@ func AppendRequest(dst []byte, correlationID int32, clientID string, body kwire.
 // RequestBuffers is like [AppendRequest] but does not copy large bytes fields.
 // See [kwire.FrameBuffers].
 func RequestBuffers(v *kwire.Vector, correlationID int32, clientID string, body kwire.Message, version int16) ([][]byte, error) {
-	header, headerVersion, err := requestHeader(correlationID, clientID, body, version)
+	header, headerVersion, err := kgenRequestHeader(correlationID, clientID, body, version)
 	if err != nil {
 		return nil, err
 	}
 	return kwire.FrameBuffers(v, header, headerVersion, body, version)
 }
 
-func requestHeader(correlationID int32, clientID string, body kwire.Message, version int16) (*RequestHeader, int16, error) {
+func kgenRequestHeader(correlationID int32, clientID string, body kwire.Message, version int16) (*RequestHeader, int16, error) {
 	if err := kwire.CheckKind(body, kwire.KindRequest); err != nil {
 		return nil, 0, err
 	}
@@ -143,7 +133,7 @@ func DecodeRequestHeader(frame []byte) (*RequestHeader, int, error) {
 		return nil, 0, err
 	}
 	header := new(RequestHeader)
-	n, err := header.DecodePrefix(frame, requestHeaderVersion(key, version), 0)
+	n, err := header.DecodePrefix(frame, kgenRequestHeaderVersion(key, version), 0)
 	return header, n, codec.FrameError(frame, err)
 }
 
@@ -206,7 +196,7 @@ func SplitRequest(frame []byte) (header *RequestHeader, body []byte, err error) 
 // only the body is malformed, DecodeRequest returns the header along with the
 // error. [AppendRequestHeader] is the inverse.
 func DecodeRequest(frame []byte) (*RequestHeader, kwire.Message, error) {
-	return DecodeRequestWith(frame, 0)
+	return DecodeRequestIn(nil, frame, 0)
 }
 
 // DecodeResponse decodes a response into body. A frame does not contain the
@@ -226,8 +216,8 @@ func DecodeResponse(frame []byte, body kwire.Message, version int16) (*ResponseH
 	return header, codec.FrameError(frame, body.Decode(frame[n:], version))
 }
 
-func requestHeaderVersion(key, version int16) int16 {
-	if info := requestInfo(key); info != nil {
+func kgenRequestHeaderVersion(key, version int16) int16 {
+	if info := kgenFindRequest(key); info != nil {
 		return info.HeaderVersion(version)
 	}
 	return 1
@@ -236,14 +226,14 @@ func requestHeaderVersion(key, version int16) int16 {
 // RequestInfo returns the description of the request with the given API key. If
 // there is no such request, or all its versions were removed, found is false.
 func RequestInfo[K ~int16](key K) (info kwire.Info, found bool) {
-	if info := requestInfo(int16(key)); info != nil {
+	if info := kgenFindRequest(int16(key)); info != nil {
 		return *info, true
 	}
 	return kwire.Info{}, false
 }
 
-// requestInfo is like RequestInfo but returns nil if there is no such request.
-func requestInfo(key int16) *kwire.Info {
+// kgenFindRequest is like RequestInfo but returns nil if there is no such request.
+func kgenFindRequest(key int16) *kwire.Info {
 	switch Key(key) {
 	case KeyFetch:
 		return &fetchRequestInfo
@@ -255,7 +245,7 @@ func requestInfo(key int16) *kwire.Info {
 // can have a null client ID or tagged fields. It sets RequestApiKey and
 // RequestApiVersion in the header.
 func AppendRequestHeader(dst []byte, header *RequestHeader, body kwire.Message, version int16) ([]byte, error) {
-	h, headerVersion, err := requestHeader(header.CorrelationId, "", body, version)
+	h, headerVersion, err := kgenRequestHeader(header.CorrelationId, "", body, version)
 	if err != nil {
 		return dst, err
 	}
@@ -266,12 +256,18 @@ func AppendRequestHeader(dst []byte, header *RequestHeader, body kwire.Message, 
 // DecodeRequestWith is like [DecodeRequest] but takes flags, which apply to the
 // header and the body.
 func DecodeRequestWith(frame []byte, flags kwire.DecodeFlags) (*RequestHeader, kwire.Message, error) {
+	return DecodeRequestIn(nil, frame, flags)
+}
+
+// DecodeRequestIn is like [DecodeRequestWith] but allocates the slices and nested structs
+// of the body in a [kwire.Arena]. The header remains valid after the arena is reset.
+func DecodeRequestIn(arena *kwire.Arena, frame []byte, flags kwire.DecodeFlags) (*RequestHeader, kwire.Message, error) {
 	key, version, err := kwire.PeekRequest(frame)
 	if err != nil {
 		return nil, nil, err
 	}
 	header := new(RequestHeader)
-	n, err := header.DecodePrefix(frame, requestHeaderVersion(key, version), flags)
+	n, err := header.DecodePrefix(frame, kgenRequestHeaderVersion(key, version), flags)
 	if err != nil {
 		return nil, nil, codec.FrameError(frame, err)
 	}
@@ -279,12 +275,18 @@ func DecodeRequestWith(frame []byte, flags kwire.DecodeFlags) (*RequestHeader, k
 	if err != nil {
 		return header, nil, codec.FrameError(frame, err)
 	}
-	return header, body, codec.FrameError(frame, body.DecodeWith(frame[n:], version, flags))
+	return header, body, codec.FrameError(frame, body.DecodeIn(arena, frame[n:], version, flags))
 }
 
 // DecodeResponseWith is like [DecodeResponse] but takes flags, which apply to
 // the header and the body.
 func DecodeResponseWith(frame []byte, body kwire.Message, version int16, flags kwire.DecodeFlags) (*ResponseHeader, error) {
+	return DecodeResponseIn(nil, frame, body, version, flags)
+}
+
+// DecodeResponseIn is like [DecodeResponseWith] but allocates the slices and nested structs
+// of the body in a [kwire.Arena]. The header remains valid after the arena is reset.
+func DecodeResponseIn(arena *kwire.Arena, frame []byte, body kwire.Message, version int16, flags kwire.DecodeFlags) (*ResponseHeader, error) {
 	if err := kwire.CheckKind(body, kwire.KindResponse); err != nil {
 		return nil, err
 	}
@@ -293,7 +295,7 @@ func DecodeResponseWith(frame []byte, body kwire.Message, version int16, flags k
 	if err != nil {
 		return nil, codec.FrameError(frame, err)
 	}
-	return header, codec.FrameError(frame, body.DecodeWith(frame[n:], version, flags))
+	return header, codec.FrameError(frame, body.DecodeIn(arena, frame[n:], version, flags))
 }
 
 // FetchRequest is the request with API key 1, version 18, flexible.
@@ -608,6 +610,11 @@ func (m *FetchRequest) DecodeWith(src []byte, version int16, flags kwire.DecodeF
 	return codec.OtherSide(&fetchRequestInfo, version)
 }
 
+// DecodeIn returns an error, like Decode.
+func (m *FetchRequest) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
+	return codec.OtherSide(&fetchRequestInfo, version)
+}
+
 // NewFetchRequestReplicaState returns a FetchRequestReplicaState with all
 // fields set to their defaults.
 func NewFetchRequestReplicaState() *FetchRequestReplicaState {
@@ -661,13 +668,13 @@ func (m *FetchRequestForgottenTopic) SetDefaults() { *m = FetchRequestForgottenT
 // encode appends m to b, and records the first error in e.
 func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 21)
-	p := b[len(b)-21:]
-	binary.BigEndian.PutUint32(p, uint32(m.MaxWaitMs))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.MinBytes))
-	binary.BigEndian.PutUint32(p[8:], uint32(m.MaxBytes))
-	p[12] = byte(m.IsolationLevel)
-	binary.BigEndian.PutUint32(p[13:], uint32(m.SessionId))
-	binary.BigEndian.PutUint32(p[17:], uint32(m.SessionEpoch))
+	p := codec.LastRun(b, 21)
+	p.PutInt32(0, m.MaxWaitMs)
+	p.PutInt32(4, m.MinBytes)
+	p.PutInt32(8, m.MaxBytes)
+	p.PutInt8(12, m.IsolationLevel)
+	p.PutInt32(13, m.SessionId)
+	p.PutInt32(17, m.SessionEpoch)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
 	for j := range m.Topics {
@@ -679,7 +686,7 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 	b = codec.AppendCompactLen(b, len(m.ForgottenTopicsData))
 	for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
 		elem := &list[j]
-		b = append(b, elem.TopicId[:]...)
+		b = codec.AppendUUID(b, elem.TopicId)
 		b = codec.AppendCompactInt32s(b, elem.Partitions)
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -733,27 +740,27 @@ func (m *FetchRequestReplicaState) isDefault() bool {
 
 func (m *FetchRequestReplicaState) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 12)
-	p := b[len(b)-12:]
-	binary.BigEndian.PutUint32(p, uint32(m.ReplicaId))
-	binary.BigEndian.PutUint64(p[4:], uint64(m.ReplicaEpoch))
+	p := codec.LastRun(b, 12)
+	p.PutInt32(0, m.ReplicaId)
+	p.PutInt64(4, m.ReplicaEpoch)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
 func (m *FetchRequestTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(b, m.TopicId[:]...)
+	b = codec.AppendUUID(b, m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 32)
-		p := b[len(b)-32:]
-		binary.BigEndian.PutUint32(p, uint32(elem.Partition))
-		binary.BigEndian.PutUint32(p[4:], uint32(elem.CurrentLeaderEpoch))
-		binary.BigEndian.PutUint64(p[8:], uint64(elem.FetchOffset))
-		binary.BigEndian.PutUint32(p[16:], uint32(elem.LastFetchedEpoch))
-		binary.BigEndian.PutUint64(p[20:], uint64(elem.LogStartOffset))
-		binary.BigEndian.PutUint32(p[28:], uint32(elem.PartitionMaxBytes))
+		p := codec.LastRun(b, 32)
+		p.PutInt32(0, elem.Partition)
+		p.PutInt32(4, elem.CurrentLeaderEpoch)
+		p.PutInt64(8, elem.FetchOffset)
+		p.PutInt32(16, elem.LastFetchedEpoch)
+		p.PutInt64(20, elem.LogStartOffset)
+		p.PutInt32(28, elem.PartitionMaxBytes)
 
 		if elem.ReplicaDirectoryId != (kwire.UUID{}) || elem.HighWatermark != 9223372036854775807 || !elem.UnknownTags.IsEmpty() {
 			b = elem.encodeTags(e, b, version)
@@ -782,12 +789,12 @@ func (m *FetchRequestPartition) encodeTags(e *codec.Encoder, b []byte, version i
 	var start int
 	if m.ReplicaDirectoryId != (kwire.UUID{}) {
 		b, start = e.BeginTag(b, 0)
-		b = append(b, m.ReplicaDirectoryId[:]...)
+		b = codec.AppendUUID(b, m.ReplicaDirectoryId)
 		b = e.EndTag(b, start)
 	}
 	if m.HighWatermark != 9223372036854775807 {
 		b, start = e.BeginTag(b, 1)
-		b = binary.BigEndian.AppendUint64(b, uint64(m.HighWatermark))
+		b = codec.AppendInt64(b, m.HighWatermark)
 		b = e.EndTag(b, start)
 	}
 	// Unknown tags come last, and must be 2 or higher.
@@ -876,16 +883,24 @@ func (m *RequestHeader) Encode(dst []byte, version int16) ([]byte, error) {
 func (m *RequestHeader) EncodedSize(version int16) (int, error) { return codec.EncodedSize(m, version) }
 
 // Decode replaces m with the message in src. See [kwire.Message].
-func (m *RequestHeader) Decode(src []byte, version int16) error { return m.DecodeWith(src, version, 0) }
+func (m *RequestHeader) Decode(src []byte, version int16) error {
+	return m.DecodeIn(nil, src, version, 0)
+}
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *RequestHeader) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *RequestHeader) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 1 || version > 2 {
 		return codec.Unsupported(&requestHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
+	*m = RequestHeader{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &requestHeaderInfo, version)
 }
@@ -897,8 +912,9 @@ func (m *RequestHeader) DecodePrefix(src []byte, version int16, flags kwire.Deco
 		return 0, codec.Unsupported(&requestHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(nil, src, flags)
 	d.ExpectTopics(1) // the only string gets its own allocation
+	*m = RequestHeader{}
 	i := m.decode(&d, src, 0, version)
 	return d.EndPrefix(i, &requestHeaderInfo, version)
 }
@@ -907,10 +923,10 @@ func (m *RequestHeader) DecodePrefix(src []byte, version int16, flags kwire.Deco
 func (m *RequestHeader) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version <= 1 { // not flexible
 		b = codec.Extend(b, 8)
-		p := b[len(b)-8:]
-		binary.BigEndian.PutUint16(p, uint16(m.RequestApiKey))
-		binary.BigEndian.PutUint16(p[2:], uint16(m.RequestApiVersion))
-		binary.BigEndian.PutUint32(p[4:], uint32(m.CorrelationId))
+		p := codec.LastRun(b, 8)
+		p.PutInt16(0, m.RequestApiKey)
+		p.PutInt16(2, m.RequestApiVersion)
+		p.PutInt32(4, m.CorrelationId)
 
 		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ClientId), "ClientId"), m.ClientId)
 		if !m.UnknownTags.IsEmpty() {
@@ -921,30 +937,29 @@ func (m *RequestHeader) encode(e *codec.Encoder, b []byte, version int16) []byte
 
 	// From here on, the version is flexible.
 	b = codec.Extend(b, 8)
-	p := b[len(b)-8:]
-	binary.BigEndian.PutUint16(p, uint16(m.RequestApiKey))
-	binary.BigEndian.PutUint16(p[2:], uint16(m.RequestApiVersion))
-	binary.BigEndian.PutUint32(p[4:], uint32(m.CorrelationId))
+	p := codec.LastRun(b, 8)
+	p.PutInt16(0, m.RequestApiKey)
+	p.PutInt16(2, m.RequestApiVersion)
+	p.PutInt32(4, m.CorrelationId)
 
 	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.ClientId), "ClientId"), m.ClientId)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *RequestHeader) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	if version <= 1 { // not flexible
 		if len(b)-i < 8 {
 			return d.ShortRun(b, i, "RequestApiKey:2 RequestApiVersion:2 CorrelationId:4")
 		}
-		p := b[i : i+8]
-		m.RequestApiKey = int16(binary.BigEndian.Uint16(p))
-		m.RequestApiVersion = int16(binary.BigEndian.Uint16(p[2:]))
-		m.CorrelationId = int32(binary.BigEndian.Uint32(p[4:]))
+		p := codec.RunAt(b, i, 8)
+		m.RequestApiKey = p.Int16(0)
+		m.RequestApiVersion = p.Int16(2)
+		m.CorrelationId = p.Int32(4)
 		i += 8
 
 		i = d.ClassicNullString(b, i, &m.ClientId, "ClientId")
-		m.UnknownTags = kwire.Tags{}
 		return i
 	}
 
@@ -952,10 +967,10 @@ func (m *RequestHeader) decode(d *codec.Decoder, b []byte, i int, version int16)
 	if len(b)-i < 8 {
 		return d.ShortRun(b, i, "RequestApiKey:2 RequestApiVersion:2 CorrelationId:4")
 	}
-	p := b[i : i+8]
-	m.RequestApiKey = int16(binary.BigEndian.Uint16(p))
-	m.RequestApiVersion = int16(binary.BigEndian.Uint16(p[2:]))
-	m.CorrelationId = int32(binary.BigEndian.Uint32(p[4:]))
+	p := codec.RunAt(b, i, 8)
+	m.RequestApiKey = p.Int16(0)
+	m.RequestApiVersion = p.Int16(2)
+	m.CorrelationId = p.Int32(4)
 	i += 8
 
 	i = d.ClassicNullString(b, i, &m.ClientId, "ClientId")
@@ -1015,16 +1030,22 @@ func (m *ResponseHeader) EncodedSize(version int16) (int, error) {
 
 // Decode replaces m with the message in src. See [kwire.Message].
 func (m *ResponseHeader) Decode(src []byte, version int16) error {
-	return m.DecodeWith(src, version, 0)
+	return m.DecodeIn(nil, src, version, 0)
 }
 
 // DecodeWith is like Decode but takes [kwire.DecodeFlags].
 func (m *ResponseHeader) DecodeWith(src []byte, version int16, flags kwire.DecodeFlags) error {
+	return m.DecodeIn(nil, src, version, flags)
+}
+
+// DecodeIn is like DecodeWith but allocates in a [kwire.Arena].
+func (m *ResponseHeader) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kwire.DecodeFlags) error {
 	if m == nil || version < 0 || version > 1 {
 		return codec.Unsupported(&responseHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(arena, src, flags)
+	*m = ResponseHeader{}
 	i := m.decode(&d, src, 0, version)
 	return d.End(src, i, &responseHeaderInfo, version)
 }
@@ -1036,7 +1057,8 @@ func (m *ResponseHeader) DecodePrefix(src []byte, version int16, flags kwire.Dec
 		return 0, codec.Unsupported(&responseHeaderInfo, version, m == nil)
 	}
 	var d codec.Decoder
-	d.Begin(src, flags)
+	d.Begin(nil, src, flags)
+	*m = ResponseHeader{}
 	i := m.decode(&d, src, 0, version)
 	return d.EndPrefix(i, &responseHeaderInfo, version)
 }
@@ -1044,7 +1066,7 @@ func (m *ResponseHeader) DecodePrefix(src []byte, version int16, flags kwire.Dec
 // encode appends m to b, and records the first error in e.
 func (m *ResponseHeader) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	if version == 0 { // not flexible
-		b = binary.BigEndian.AppendUint32(b, uint32(m.CorrelationId))
+		b = codec.AppendInt32(b, m.CorrelationId)
 		if !m.UnknownTags.IsEmpty() {
 			return e.NotFlexible()
 		}
@@ -1052,21 +1074,20 @@ func (m *ResponseHeader) encode(e *codec.Encoder, b []byte, version int16) []byt
 	}
 
 	// From here on, the version is flexible.
-	b = binary.BigEndian.AppendUint32(b, uint32(m.CorrelationId))
+	b = codec.AppendInt32(b, m.CorrelationId)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decode starts at b[i], reuses the memory of m, and returns the next offset.
+// decode starts at b[i], fills in m, which must be zero, and returns the next offset.
 // After an error, which d records, the offset is negative and stays so.
 func (m *ResponseHeader) decode(d *codec.Decoder, b []byte, i int, version int16) int {
 	if version == 0 { // not flexible
 		if len(b)-i < 4 {
 			return d.ShortRun(b, i, "CorrelationId:4")
 		}
-		m.CorrelationId = int32(binary.BigEndian.Uint32(b[i:]))
+		m.CorrelationId = codec.RunAt(b, i, 4).Int32(0)
 		i += 4
 
-		m.UnknownTags = kwire.Tags{}
 		return i
 	}
 
@@ -1074,7 +1095,7 @@ func (m *ResponseHeader) decode(d *codec.Decoder, b []byte, i int, version int16
 	if len(b)-i < 4 {
 		return d.ShortRun(b, i, "CorrelationId:4")
 	}
-	m.CorrelationId = int32(binary.BigEndian.Uint32(b[i:]))
+	m.CorrelationId = codec.RunAt(b, i, 4).Int32(0)
 	i += 4
 
 	return d.UnknownTags(b, i, &m.UnknownTags)
