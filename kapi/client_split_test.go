@@ -103,7 +103,7 @@ func TestSplitByCoordinator(t *testing.T) {
 		req := kafka.NewOffsetFetchRequest()
 		for _, id := range groups {
 			g := *kafka.NewOffsetFetchRequestGroup()
-			g.GroupId = id
+			g.GroupId, g.Topics = id, []kafka.OffsetFetchRequestTopics{{Name: "t", PartitionIndexes: []int32{0}}}
 			req.Groups = append(req.Groups, g)
 		}
 

@@ -19,16 +19,18 @@ func TestAskNamesTheTopicsOfAGroup(t *testing.T) {
 	}
 	orders, deleted := kwire.UUID{1}, kwire.UUID{2}
 	named, unnamed := []topic{{"orders", orders}, {"", deleted}}, []topic{{"", orders}, {"", deleted}}
+	gone := kerror.UnknownTopicId.Err()
 
 	for name, test := range map[string]struct {
 		topics           []kafka.OffsetFetchRequestTopics
 		limits           kapi.Versions
 		hangUps, lookups int32
 		want             []topic
+		err              error
 	}{
-		"all topics":      {lookups: 1, want: named},
-		"lost connection": {hangUps: 1, lookups: 2, want: named},
-		"failed lookup":   {hangUps: 100, lookups: 4, want: unnamed},
+		"all topics":      {lookups: 1, want: named, err: gone},
+		"lost connection": {hangUps: 1, lookups: 2, want: named, err: gone},
+		"failed lookup":   {hangUps: 100, lookups: 4, want: unnamed, err: gone},
 		"by ID": {
 			topics: []kafka.OffsetFetchRequestTopics{{TopicId: orders}, {TopicId: deleted}},
 			want:   unnamed,
@@ -37,7 +39,7 @@ func TestAskNamesTheTopicsOfAGroup(t *testing.T) {
 			topics: []kafka.OffsetFetchRequestTopics{{TopicId: deleted}, {Name: "orders", TopicId: orders}},
 			want:   named,
 		},
-		"old Metadata": {limits: kapi.Versions{kafka.KeyMetadata: {Highest: 11}}, want: unnamed},
+		"old Metadata": {limits: kapi.Versions{kafka.KeyMetadata: {Highest: 11}}, err: kwire.ErrUnsupportedVersion},
 		"old OffsetFetch": {
 			limits: kapi.Versions{kafka.KeyOffsetFetch: {Highest: 9}},
 			want:   []topic{{name: "orders"}, {name: "old"}},
@@ -49,7 +51,7 @@ func TestAskNamesTheTopicsOfAGroup(t *testing.T) {
 				for i := range resp.Groups {
 					resp.Groups[i].Topics = []kafka.OffsetFetchResponseTopics{
 						{Name: "orders", TopicId: orders},
-						{Name: "old", TopicId: deleted},
+						{Name: "old", TopicId: deleted, Partitions: make([]kafka.OffsetFetchResponsePartitions, 1)},
 					}
 				}
 				return nil
@@ -77,9 +79,10 @@ func TestAskNamesTheTopicsOfAGroup(t *testing.T) {
 				{GroupId: "a1", Topics: test.topics},
 				{GroupId: "b1", Topics: test.topics},
 			}}
-			resp := must(kapi.Ask(t.Context(), c, req))
+			resp, err := kapi.Ask(t.Context(), c, req)
 
-			for i := range req.Groups {
+			wantError(t, err, test.err)
+			for i := 0; resp != nil && i < len(req.Groups); i++ {
 				var got []topic
 				for _, result := range resp.Groups[i].Topics {
 					got = append(got, topic{result.Name, result.TopicId})

@@ -1,12 +1,9 @@
 package kapi
 
 import (
-	"cmp"
-	"fmt"
 	"reflect"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -18,10 +15,10 @@ type itemList struct{ request, response listShape }
 // A listShape names the fields that hold and identify the items or the results.
 type listShape struct {
 	list         string
-	name         string // in an element of list; unused if the elements are strings
+	name         string // in an element of list; empty if the elements are strings
 	resourceType string // in an element of list, for configuration resources
 	partitions   string // in an element of list, if the items are partitions
-	index        string // in an element of partitions; unused if the elements are numbers
+	index        string // in an element of partitions; empty if the elements are numbers
 }
 
 // byName describes items that have a name. The arguments are the paths to the name.
@@ -40,46 +37,28 @@ func byResource(results string) *itemList {
 	}
 }
 
-// byPartition describes items that are partitions, grouped by topic.
-func byPartition(topicName, requested, index string) *itemList {
-	return &itemList{
-		listShape{list: "Topics", name: topicName, partitions: requested, index: index},
-		listShape{list: "Topics", name: topicName, partitions: "Partitions", index: index},
+// byPartition describes items that are partitions, grouped by topic. The other arguments are the
+// paths to the partition's index within a topic.
+func byPartition(topicName, request, response string) *itemList {
+	shape := func(path string) listShape {
+		partitions, index, _ := strings.Cut(path, ".")
+		return listShape{list: "Topics", name: topicName, partitions: partitions, index: index}
 	}
+	return &itemList{shape(request), shape(response)}
 }
 
-var checkedLists sync.Map // reflect.Type of the request -> error
-
-// check returns an error if the package of req has the list but calls the fields that
-// identify its items by other names, as some old Kafka releases do.
-func (l *itemList) check(req, resp kwire.Message) error {
-	cached, found := checkedLists.Load(reflect.TypeOf(req))
-	if !found && isSet(field(req, l.request.list)) {
-		cached = cmp.Or(l.request.check(req), l.response.check(resp))
-		checkedLists.Store(reflect.TypeOf(req), cached)
-	}
-	err, _ := cached.(error)
-	return err
-}
-
-func (s *listShape) check(m kwire.Message) error {
-	for _, path := range [][]string{{s.list, s.name}, {s.list, s.resourceType}, {s.list, s.partitions, s.index}} {
-		t := reflect.TypeOf(m).Elem()
-		for _, name := range path {
-			if name == "" || t.Kind() != reflect.Struct {
-				break
-			}
-			f, found := t.FieldByName(name)
-			if !found {
-				return fmt.Errorf("%s cannot be routed because %s has no field %s: use Cluster.Broker and DoContext",
-					m.Info().Name, t.Name(), name)
-			}
-			if t = f.Type; t.Kind() == reflect.Slice {
-				t = t.Elem()
-			}
+// paths returns the paths of the fields that s names.
+func (s *listShape) paths() []string {
+	paths := []string{s.list}
+	for _, name := range []string{s.name, s.resourceType, s.partitions} {
+		if name != "" {
+			paths = append(paths, s.list+"."+name)
 		}
 	}
-	return nil
+	if s.index != "" {
+		paths = append(paths, s.list+"."+s.partitions+"."+s.index)
+	}
+	return paths
 }
 
 // An entry is an item in a request or a result in a response.

@@ -114,7 +114,7 @@ func TestMessageSets(t *testing.T) {
 	conn.Limits = kapi.Versions{kafka.KeyProduce: {}, kafka.KeyFetch: {}}
 	must(kapi.Call(conn, produce(set)))
 	topics := []history.FetchRequestTopic{{Topic: "t", Partitions: make([]history.FetchRequestPartition, 1)}}
-	resp := must(kapi.Call(conn, &history.FetchRequest{Topics: topics}))
+	resp := must(kapi.Call(conn, &history.FetchRequest{ReplicaId: -1, Topics: topics}))
 	if got := resp.Responses[0].Partitions[0].Records; !bytes.Equal(got, set) {
 		t.Errorf("fetched %x, want %x", got, set)
 	}
