@@ -12,6 +12,7 @@ import (
 type harmfulDefault struct {
 	defaultExpr string // as in field.defaultExpr; a fork with another default is not affected
 	advice      string
+	repaired    bool                                    // kapi.Ask sends another value
 	applies     func(*checker, *allocSite, *field) bool // nil if the default is always harmful
 }
 
@@ -48,6 +49,7 @@ func vettedDefaults() map[string]harmfulDefault {
 			vetted[goFieldName(f.Path)] = harmfulDefault{
 				defaultExpr: goDefaultExpr(f),
 				advice:      row.Vet,
+				repaired:    row.Client.Repairs,
 				applies:     harmfulOnlyIf[f.Path],
 			}
 		}
@@ -92,10 +94,22 @@ func (c *checker) checkUnset(v *allocSite) {
 			continue
 		}
 
-		if harmful := harmfulDefaults[f.String()]; harmful.applies == nil || harmful.applies(c, v, f) {
+		harmful := harmfulDefaults[f.String()]
+		if harmful.repaired && c.isOnlyAsked(v) {
+			continue
+		}
+		if harmful.applies == nil || harmful.applies(c, v, f) {
 			c.report(v.expr, ruleUnset, nil, "%s is never set: %s", f, harmful.advice)
 		}
 	}
+}
+
+// isOnlyAsked reports whether v may go to kapi.Ask, and is not clearly encoded in another way too.
+func (c *checker) isOnlyAsked(v *allocSite) bool {
+	onMessage := c.operandContains(v.typ)
+	isAsked := v.possible.has(encoded, func(e event) bool { return onMessage(e) && c.asks(e) })
+	isEncoded := v.direct.has(encoded, func(e event) bool { return onMessage(e) && !c.asks(e) && !c.onlyMeasures(e) })
+	return isAsked && !isEncoded
 }
 
 // sendsNull reports whether v is encoded, and nil in f may become null instead of empty.

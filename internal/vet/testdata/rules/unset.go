@@ -54,10 +54,10 @@ func harmlessDefaults() {
 	send(forwarded)
 }
 
-func softwareNames(ctx context.Context, c *kapi.Cluster) {
+func softwareNames(ctx context.Context, c *kapi.Conn) {
 	unnamed := kafka.NewApiVersionsRequest() // want ApiVersionsRequest.ClientSoftwareName is never set
 	unnamed.ClientSoftwareVersion = "1"
-	kapi.Ask(ctx, c, unnamed)
+	kapi.DoContext(ctx, c, unnamed)
 
 	named := kafka.NewApiVersionsRequest() // want ApiVersionsRequest.ClientSoftwareVersion is never set
 	named.ClientSoftwareName = "app"
@@ -65,9 +65,30 @@ func softwareNames(ctx context.Context, c *kapi.Cluster) {
 
 	complete := kafka.NewApiVersionsRequest()
 	complete.ClientSoftwareName, complete.ClientSoftwareVersion = "app", "1"
-	kapi.Ask(ctx, c, complete)
+	kapi.DoContext(ctx, c, complete)
 
 	kafka.NewApiVersionsRequest().Encode(nil, 2)
 	kafka.NewApiVersionsRequest().EncodedSize(3)
 	kafka.NewApiVersionsRequest().Encode(nil, negotiated)
+}
+
+func repairedByAsk(ctx context.Context, c *kapi.Cluster, conn *kapi.Conn) {
+	kapi.Ask(ctx, c, kafka.NewListOffsetsRequest())
+	kapi.AskAll(ctx, c, kafka.NewApiVersionsRequest())
+	askAndLog(ctx, c, kafka.NewListOffsetsRequest())
+
+	grow := kafka.NewCreatePartitionsRequest()
+	kwire.Add(&grow.Topics).Count = 3
+	kapi.Ask(ctx, c, grow)
+
+	kapi.DoContext(ctx, conn, kafka.NewListOffsetsRequest()) // want ReplicaId is never set
+	kapi.Ask(ctx, c, kafka.NewInitProducerIdRequest())       // want TransactionalId is never set
+
+	both := kafka.NewListOffsetsRequest() // want ReplicaId is never set
+	kapi.Ask(ctx, c, both)
+	both.Encode(nil, 7)
+}
+
+func askAndLog[R kwire.Message](ctx context.Context, c *kapi.Cluster, req kapi.Request[R]) {
+	fmt.Println(kapi.Ask(ctx, c, req))
 }
