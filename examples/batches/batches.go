@@ -48,10 +48,16 @@ func Build(recs []records.Record, first, last int64, codec records.Codec) ([]byt
 }
 
 // Rebuild filters and compresses one stored batch. It keeps the producer and the leader epoch.
+// It fails if data has more than one batch, because each has a header of its own.
 func Rebuild(data []byte, drop func(records.Record) bool, codec records.Codec) ([]byte, error) {
-	batch, _, err := records.ReadBatch(data, nil)
-	if err != nil || batch.Attributes.IsControl() {
-		return data, err
+	batch, rest, err := records.ReadBatch(data, nil)
+	switch {
+	case err != nil:
+		return nil, err
+	case len(rest) > 0:
+		return nil, fmt.Errorf("%d bytes follow the first batch: rebuild each batch separately", len(rest))
+	case batch.Attributes.IsControl():
+		return data, nil
 	}
 
 	recs, err := Read(data)

@@ -109,6 +109,17 @@ func TestRebuildKeepsHeader(t *testing.T) {
 	}
 }
 
+func TestRebuildRefusesSeveralBatches(t *testing.T) {
+	first := must(Build([]records.Record{{Offset: 0}}, 0, 0, records.None))
+	second := must(Build([]records.Record{{Offset: 1}}, 1, 1, records.None))
+
+	got, err := Rebuild(append(first, second...), func(rec records.Record) bool { return rec.Offset == 1 }, records.None)
+
+	if err == nil {
+		t.Errorf("Rebuild returned %d bytes and no error", len(got))
+	}
+}
+
 func TestRebuildKeepsTransactionMarkers(t *testing.T) {
 	options := &records.BuilderOptions{
 		Control:       true,
