@@ -73,7 +73,6 @@ func endOffsets(ctx context.Context, c *kapi.Cluster) (map[partition]int64, erro
 	}
 
 	req := kafka.NewListOffsetsRequest()
-	req.ReplicaId = -1 // a client; the default, 0, would be a broker
 	for _, t := range metadata.Topics {
 		topic := kwire.Add(&req.Topics)
 		topic.Name = t.Name.Value

@@ -56,6 +56,7 @@ func TestResumeOffset(t *testing.T) {
 				return nil
 			})
 			kapi.Handle(&b.Server, func(_ *kafka.RequestHeader, req *kafka.ListOffsetsRequest, resp *kafka.ListOffsetsResponse) error {
+				resp.Topics[0].Partitions[0].Offset = first + 100
 				if isEarliest := req.Topics[0].Partitions[0].Timestamp == -2; isEarliest {
 					resp.Topics[0].Partitions[0].Offset = first
 				}

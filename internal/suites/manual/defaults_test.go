@@ -14,7 +14,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the table of harmful defaults in docs/defaults.md")
 
-const defaultsHeading = "| in | value | effect | set it to | vet |\n"
+const defaultsHeading = "| in | value | effect | set it to | `kapi` | vet |\n"
 
 func TestHarmfulDefaults(t *testing.T) {
 	const path = docs + "defaults.md"
@@ -43,18 +43,22 @@ func defaultsRows() string {
 		defaults.Failure:      "Errors",
 	}
 
-	lines := []string{"|---|---|---|---|---|"}
+	lines := []string{"|---|---|---|---|---|---|"}
 	for i, row := range defaults.Table {
 		if i == 0 || row.Harm != defaults.Table[i-1].Harm {
-			lines = append(lines, fmt.Sprintf("| **%s** | | | | |", titles[row.Harm]))
+			lines = append(lines, fmt.Sprintf("| **%s** | | | | | |", titles[row.Harm]))
 		}
 
 		vet := "no"
 		if row.Vet != "" {
 			vet = "yes"
 		}
+		client := row.Client.Action
+		if client == "" && (len(row.Fields) == 0 || !strings.Contains(row.Fields[0].Path, "Response.")) {
+			client = "sends it"
+		}
 		m := row.Manual
-		lines = append(lines, fmt.Sprintf("| %s | %s | %s | %s | %s |", m.In, m.Value, m.Effect, m.SetTo, vet))
+		lines = append(lines, fmt.Sprintf("| %s | %s | %s | %s | %s | %s |", m.In, m.Value, m.Effect, m.SetTo, client, vet))
 	}
 	return strings.Join(lines, "\n")
 }

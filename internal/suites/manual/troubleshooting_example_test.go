@@ -9,9 +9,7 @@ import (
 	"github.com/kgen-go/kgen/examples/fakebroker"
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
-	"github.com/kgen-go/kgen/kenum"
 	"github.com/kgen-go/kgen/kerror"
-	"github.com/kgen-go/kgen/kwire"
 )
 
 // troubleshooting.md quotes these examples and their errors.
@@ -59,22 +57,14 @@ func Example_offsetOutOfRange() {
 	_, err = cluster.Fetch(ctx, "orders", 3, 100)
 	fmt.Println(err)
 
-	req := kafka.NewListOffsetsRequest()
-	req.ReplicaId = -1 // a client, not a broker
-	topic := kwire.Add(&req.Topics)
-	topic.Name = "orders"
-	partition := kwire.Add(&topic.Partitions)
-	partition.PartitionIndex = 3
-	partition.Timestamp = int64(kenum.OffsetSpecEarliest)
-	resp, err := kapi.Ask(ctx, cluster, req)
+	start, end, err := cluster.Offsets(ctx, "orders", 3)
 	if err != nil {
 		log.Fatal(err)
 	}
-	first := resp.Topics[0].Partitions[0].Offset
 
-	_, err = cluster.Fetch(ctx, "orders", 3, first)
-	fmt.Println(first, err)
+	_, err = cluster.Fetch(ctx, "orders", 3, start)
+	fmt.Println(start, end, err)
 	// Output:
 	// orders-3: Kafka error 1, OFFSET_OUT_OF_RANGE
-	// 0 <nil>
+	// 0 0 <nil>
 }
