@@ -3,7 +3,6 @@ package failures
 
 import (
 	"testing"
-	"time"
 
 	"github.com/kgen-go/kgen/examples/fakebroker"
 	"github.com/kgen-go/kgen/gen/kafka"
@@ -37,7 +36,7 @@ func TestNewLeader(t *testing.T) {
 	}
 	defer cluster.Close()
 
-	batch, err := records.Build(nil, records.Record{Timestamp: time.Now().UnixMilli(), Value: []byte("a pear")})
+	batch, err := records.Build(nil, records.Record{Value: []byte("a pear")})
 	if err != nil {
 		t.Fatal(err)
 	}
