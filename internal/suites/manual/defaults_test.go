@@ -54,7 +54,9 @@ func defaultsRows() string {
 			vet = "yes"
 		}
 		client := row.Client.Action
-		if client == "" && (len(row.Fields) == 0 || !strings.Contains(row.Fields[0].Path, "Response.")) {
+		if strings.Contains(row.Fields[0].Path, "Response.") {
+			client = "not a request"
+		} else if client == "" {
 			client = "sends it"
 		}
 		m := row.Manual
