@@ -386,9 +386,11 @@ func TestObserverPanicAfterCancellationIsLogged(t *testing.T) {
 			log.SetOutput(&logged)
 
 			simulate(t, 1, func(t *testing.T, sim *simulation) {
-				handleSimulated(sim, 0, func(*simulatedRequest, *kafka.SaslHandshakeRequest, *kafka.SaslHandshakeResponse) error {
-					return nil
-				})
+				handleSimulated(sim, 0,
+					func(_ *simulatedRequest, _ *kafka.SaslHandshakeRequest, resp *kafka.SaslHandshakeResponse) error {
+						resp.Mechanisms = []string{"PLAIN"}
+						return nil
+					})
 				handleSimulated(sim, 0,
 					func(_ *simulatedRequest, _ *kafka.SaslAuthenticateRequest, resp *kafka.SaslAuthenticateResponse) error {
 						resp.SessionLifetimeMs = time.Minute.Milliseconds()
