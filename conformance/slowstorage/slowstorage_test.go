@@ -38,15 +38,12 @@ func TestFailedWritesLoseNoRecords(t *testing.T) {
 		{"Later ignoring earlier", laterIgnoringEarlier, false},
 	}
 	failures := []struct {
-		name           string
-		failure        failure
-		onceAndInOrder bool
+		name    string
+		failure failure
 	}{
-		{"partition code", partitionCode, true},
-		{"returned code", returnedCode, true},
-		// This closes the connection. librdkafka may then drop its next one too, with a stored batch
-		// in flight, and franz-go may send a later batch before it notices that an earlier one has failed.
-		{"plain error", plainError, false},
+		{"partition code", partitionCode},
+		{"returned code", returnedCode},
+		{"plain error", plainError}, // closes the connection
 	}
 
 	type trial struct {
@@ -62,7 +59,9 @@ func TestFailedWritesLoseNoRecords(t *testing.T) {
 			for _, h := range handlers {
 				for _, f := range failures {
 					b := startBroker(t, newStorage(trickle.partitions, flushTime, someFail), h.handler, f.failure)
-					trials = append(trials, trial{h.name + "/" + f.name, b, h.onceAndInOrder && f.onceAndInOrder})
+					// franz-go can start a new connection with a later batch, before it resends the earlier ones.
+					canSkipAhead := c.name == "franz-go" && f.failure == plainError
+					trials = append(trials, trial{h.name + "/" + f.name, b, h.onceAndInOrder && !canSkipAhead})
 					addrs = append(addrs, b.addr())
 				}
 			}
