@@ -124,11 +124,17 @@ func TestCapturesHideSecretsUnlessAsked(t *testing.T) {
 
 func TestMalformedCallsHideSecrets(t *testing.T) {
 	response := describeConfigs(password, "01")
+	resource := func(config string) string { return request(33, 0, "00000001"+"04"+str("1")+"00000001"+config) }
 	beforeMark := strings.Index(response[1], inHex(password)) + len(inHex(password))
 	for name, call := range map[string][]string{
 		"too_long":    {request(36, 1, "000000ff"+inHex(password))},
 		"too_short":   {request(36, 1, "00000000"+inHex(password))},
 		"before_mark": {response[0], response[1][:beforeMark]},
+
+		// A wrong length moves the password into a field that is not secret.
+		"in_a_name":         {resource(str("ssl.key.password"+password) + "00")},
+		"in_a_name_and_end": {resource(str("ssl.key.password"+password) + "ffff" + "00" + "00")},
+		"in_an_unknown_tag": {request(36, 2, "01"+"00"+fmt.Sprintf("%02x", len(password))+inHex(password))},
 	} {
 		t.Run(name, func(t *testing.T) {
 			heartbeat := "> " + sized("000c000000000006"+str("me")+str("g")+"00000000"+str("")) + "\n"
@@ -137,12 +143,29 @@ func TestMalformedCallsHideSecrets(t *testing.T) {
 				packets += "><"[i:i+1] + " " + sized(message) + "\n"
 			}
 
-			text, stderr, _ := runHere("decode", "-v", captureOf(t, packets))
+			path := captureOf(t, packets)
 
-			if hasPassword(text+stderr) || !strings.Contains(text, "= (redacted)") {
+			if text, stderr, _ := runHere("decode", "-v", path); hasPassword(text+stderr) || !strings.Contains(text, "= (redacted)") {
 				t.Errorf("-v must hide the password:\n%s%s", text, stderr)
 			}
+			if text, stderr, _ := runHere("decode", "-format", "json", path); hasPassword(text + stderr) {
+				t.Errorf("-format json must hide the password:\n%s%s", text, stderr)
+			}
 		})
+	}
+}
+
+// After version 0 of SaslHandshake, the client sends its password in a frame without a header.
+func TestRawSASLTokensAreNotPrinted(t *testing.T) {
+	handshake := "> " + sized(request(17, 0, str("PLAIN"))) + "\n< " + sized("00000007"+"0000"+"00000001"+str("PLAIN")) + "\n"
+	path := captureOf(t, handshake+"> "+sized(inHex("\x00a\x00"+password))+"\n< "+sized("")+"\n")
+
+	for _, format := range []string{"text", "json"} {
+		text, stderr, _ := runHere("decode", "-v", "-full", "-format", format, path)
+
+		if hasPassword(text+stderr) || !strings.Contains(text, "token") {
+			t.Errorf("-format %s must list the token without its bytes:\n%s%s", format, text, stderr)
+		}
 	}
 }
 

@@ -171,6 +171,7 @@ func (r *reader) unknownTag(size int) []byte {
 	if n != nil {
 		n.Value = r.hexText(data)
 	}
+	r.noteIfMisread(suspect{node: n}, data)
 	return data
 }
 

@@ -16,6 +16,7 @@ import (
 //
 // Whether the value of a configuration is secret depends on fields that may follow it,
 // so the reader collects suspects, and decides at the end of each struct.
+// In a malformed message, a wrong length can move a secret into any field, so all strings and bytes are hidden.
 
 // A suspect is a value that is hidden if it turns out to be secret.
 type suspect struct {
@@ -85,6 +86,10 @@ func (r *reader) noteContent(n *Node, f *model.Field, content []byte) {
 	}
 
 	found := suspect{node: n, field: f, in: scope.values}
+	if f.Type.Kind != model.Records {
+		r.noteIfMisread(found, content)
+	}
+
 	switch {
 	case len(content) == 0: // there is nothing to hide
 	case f.Type.Kind == model.Records:
@@ -96,6 +101,21 @@ func (r *reader) noteContent(n *Node, f *model.Field, content []byte) {
 		scope.secrets = append(scope.secrets, found)
 	case isConfigValue(f):
 		scope.configs = append(scope.configs, found)
+	}
+}
+
+// noteIfMisread remembers a value for hideMisread.
+func (r *reader) noteIfMisread(s suspect, content []byte) {
+	if isShown := s.node != nil || s.in != nil; r.opts.HideSecrets && isShown && len(content) > 0 {
+		r.contents = append(r.contents, s)
+	}
+}
+
+// hideMisread hides all strings and bytes if the message that r has read is malformed and may hold a secret.
+func (r *reader) hideMisread() {
+	isMalformed := r.fault != nil || r.left() > 0
+	if isMalformed && len(r.contents) > 0 && mayHoldSecret(r.message) {
+		r.hide(r.contents)
 	}
 }
 
