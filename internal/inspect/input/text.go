@@ -1,6 +1,7 @@
 package input
 
 import (
+	"bufio"
 	"bytes"
 	"strings"
 	"unicode"
@@ -26,11 +27,8 @@ const foreign = '?'
 // supports UTF-8, and UTF-16 with a byte order mark, which tools on Windows
 // write.
 func asText(text []byte) (string, kind) {
-	if start := text[:min(len(text), 4)]; bytes.Equal(toUTF8(start), start) && bytes.IndexByte(text, 0) >= 0 {
-		return "", binaryData // avoids copying large binary input
-	}
-	converted := toUTF8(text)
-	if !utf8.Valid(converted) {
+	converted, isText := toUTF8(text)
+	if !isText {
 		return "", binaryData
 	}
 
@@ -66,8 +64,18 @@ func asText(text []byte) (string, kind) {
 	return plain, found
 }
 
-// toUTF8 converts text that starts with a byte order mark, and returns a copy of any other.
-func toUTF8(text []byte) []byte {
-	converted, _, _ := transform.Bytes(textunicode.BOMOverride(transform.Nop), text) // it cannot fail
-	return converted
+// toUTF8 returns the text in data. It gives up at the first NUL or invalid character,
+// so that large binary input is not copied.
+func toUTF8(data []byte) (text []byte, isText bool) {
+	r := bufio.NewReader(transform.NewReader(bytes.NewReader(data), textunicode.BOMOverride(transform.Nop)))
+	for {
+		c, size, err := r.ReadRune()
+		switch {
+		case err != nil: // only the end of data
+			return text, true
+		case c == 0, c == utf8.RuneError && size == 1:
+			return nil, false
+		}
+		text = utf8.AppendRune(text, c)
+	}
 }
