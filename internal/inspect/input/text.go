@@ -67,15 +67,16 @@ func asText(text []byte) (string, kind) {
 // toUTF8 returns the text in data. It gives up at the first NUL or invalid character,
 // so that large binary input is not copied.
 func toUTF8(data []byte) (text []byte, isText bool) {
+	var converted bytes.Buffer
 	r := bufio.NewReader(transform.NewReader(bytes.NewReader(data), textunicode.BOMOverride(transform.Nop)))
 	for {
 		c, size, err := r.ReadRune()
 		switch {
 		case err != nil: // only the end of data
-			return text, true
+			return converted.Bytes(), true
 		case c == 0, c == utf8.RuneError && size == 1:
 			return nil, false
 		}
-		text = utf8.AppendRune(text, c)
+		converted.WriteRune(c)
 	}
 }
