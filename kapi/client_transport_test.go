@@ -59,7 +59,7 @@ func (c lingeringConn) Close() error {
 func TestSlowCloseOfBrokenConnDelaysNoOtherCall(t *testing.T) {
 	var s kapi.Server
 	kapi.Handle(&s, func(*header, *kafka.DescribeClusterRequest, *kafka.DescribeClusterResponse) error { return nil })
-	kapi.Handle(&s, func(*header, *kafka.DescribeAclsRequest, *kafka.DescribeAclsResponse) error { return errHangUp })
+	kapi.Handle(&s, func(*header, *kafka.ListConfigResourcesRequest, *kafka.ListConfigResourcesResponse) error { return errHangUp })
 	closing, resume := make(chan struct{}), make(chan struct{})
 	var closed atomic.Bool
 	linger := func() { close(closing); <-resume }
@@ -67,7 +67,7 @@ func TestSlowCloseOfBrokenConnDelaysNoOtherCall(t *testing.T) {
 	c := must(kapi.Config{Addrs: []string{"memory:0"}, Dial: dial}.Connect(t.Context()))
 	defer c.Close()
 	defer close(resume)
-	go kapi.Ask(t.Context(), c, kafka.NewDescribeAclsRequest())
+	go kapi.Ask(t.Context(), c, kafka.NewListConfigResourcesRequest())
 	<-closing
 
 	result := make(chan error, 1)
