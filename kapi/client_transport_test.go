@@ -59,7 +59,9 @@ func (c lingeringConn) Close() error {
 func TestSlowCloseOfBrokenConnDelaysNoOtherCall(t *testing.T) {
 	var s kapi.Server
 	kapi.Handle(&s, func(*header, *kafka.DescribeClusterRequest, *kafka.DescribeClusterResponse) error { return nil })
-	kapi.Handle(&s, func(*header, *kafka.ListConfigResourcesRequest, *kafka.ListConfigResourcesResponse) error { return errHangUp })
+	kapi.Handle(&s, func(*header, *kafka.ListConfigResourcesRequest, *kafka.ListConfigResourcesResponse) error {
+		return errHangUp
+	})
 	closing, resume := make(chan struct{}), make(chan struct{})
 	var closed atomic.Bool
 	linger := func() { close(closing); <-resume }

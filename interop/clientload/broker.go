@@ -31,11 +31,10 @@ func (b broker) start() (*kapi.Server, error) {
 	s, work := new(kapi.Server), b.newWorkers()
 	kapi.Handle(s, func(_ *kapi.RequestHeader, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
 		resp.Brokers = []kafka.MetadataResponseBroker{{NodeId: clients.Node, Host: "127.0.0.1", Port: int32(s.Addr().Port)}}
-		resp.Topics = []kafka.MetadataResponseTopic{{
-			Name:       kwire.StringOf(clients.Topic),
-			TopicId:    clients.TopicID,
-			Partitions: []kafka.MetadataResponsePartition{{LeaderId: clients.Node}},
-		}}
+		resp.Topics = nil
+		topic := kwire.Add(&resp.Topics)
+		topic.Name, topic.TopicId = kwire.StringOf(clients.Topic), clients.TopicID
+		kwire.Add(&topic.Partitions).LeaderId = clients.Node
 		return nil
 	})
 	kapi.Handle(s, func(_ *kapi.RequestHeader, _ *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
