@@ -1,6 +1,9 @@
 package codec
 
-import "testing"
+import (
+	"reflect"
+	"testing"
+)
 
 // The figures are those in the comment of chunkLen.
 func TestChunksFollowTheWorkedExample(t *testing.T) {
@@ -16,23 +19,32 @@ func TestChunksFollowTheWorkedExample(t *testing.T) {
 	}
 }
 
-func TestLargeRestOfChunkIsKeptOnlyForUnevenSlices(t *testing.T) {
-	const size, width, left = 1, 100, 1 << 20
-	for name, test := range map[string]struct {
-		n, free    int
-		isOwnChunk bool
-	}{
-		"uneven":     {n: 9, free: 6, isOwnChunk: true},
-		"alike":      {n: 7, free: 6},
-		"small rest": {n: 9, free: 5},
+func TestEstimatesAreRoundedUpToCheapSizes(t *testing.T) {
+	const free, size, width = 0, 1, 100
+	for name, test := range map[string]struct{ n, expected, left, want int }{
+		"40 become 48, which fill 4864 bytes": {n: 4, expected: 37, left: 1000, want: 48},
+		"the input limits the result":         {n: 4, expected: 37, left: 44, want: 44},
+		"a small chunk stays small":           {n: 4, expected: 9, left: 1000, want: 12},
+		"a single slice gets no spare":        {n: 40, expected: 2, left: 1000, want: 40},
 	} {
 		var p pace
-		p.chunkLen(7, 0, 100, left, size, width)
 
-		length := p.chunkLen(test.n, test.free, 80, left-100, size, width)
+		if got := p.chunkLen(test.n, free, test.expected, test.left, size, width); got != test.want {
+			t.Errorf("%s: got a chunk of %d elements, want %d", name, got, test.want)
+		}
+	}
+}
 
-		if (length == test.n) != test.isOwnChunk {
-			t.Errorf("%s: got a chunk of %d elements for a slice of %d", name, length, test.n)
+// The untyped code reads and writes a Slab through a pointer to a slab.
+func TestUntypedSlabHasTheLayoutOfSlab(t *testing.T) {
+	typed, untyped := reflect.TypeFor[Slab[string]](), reflect.TypeFor[slab]()
+	if typed.NumField() != untyped.NumField() {
+		t.Fatalf("got %d fields, want %d", untyped.NumField(), typed.NumField())
+	}
+	for i := range typed.NumField() {
+		got, want := untyped.Field(i), typed.Field(i)
+		if got.Name != want.Name || got.Offset != want.Offset || got.Type.Size() != want.Type.Size() {
+			t.Errorf("got the field %v, want %v", got, want)
 		}
 	}
 }
