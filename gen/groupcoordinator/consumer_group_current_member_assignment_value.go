@@ -209,7 +209,7 @@ func (m *ConsumerGroupCurrentMemberAssignmentValue) decode(d *codec.Decoder, b [
 }
 
 func (m *ConsumerGroupCurrentMemberAssignmentValueTopicPartitions) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendUUID(b, m.TopicId)
+	b = codec.AppendUUID(b, &m.TopicId)
 	b = codec.AppendCompactInt32s(b, m.Partitions)
 
 	if m.AssignmentEpochs == nil || len(m.AssignmentEpochs) != 0 || !m.UnknownTags.IsEmpty() {

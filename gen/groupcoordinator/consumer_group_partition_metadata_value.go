@@ -189,7 +189,7 @@ func (m *ConsumerGroupPartitionMetadataValue) decode(d *codec.Decoder, b []byte,
 }
 
 func (m *ConsumerGroupPartitionMetadataValueTopicMetadata) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendUUID(b, m.TopicId)
+	b = codec.AppendUUID(b, &m.TopicId)
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
 	b = codec.AppendInt32(b, m.NumPartitions)
 

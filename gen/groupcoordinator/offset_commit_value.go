@@ -173,7 +173,7 @@ func (m *OffsetCommitValue) encodeTags(e *codec.Encoder, b []byte, version int16
 	var start int
 	if m.TopicId != (kwire.UUID{}) {
 		b, start = e.BeginTag(b, 0)
-		b = codec.AppendUUID(b, m.TopicId)
+		b = codec.AppendUUID(b, &m.TopicId)
 		b = e.EndTag(b, start)
 	}
 	// Unknown tags come last, and must be 1 or higher.

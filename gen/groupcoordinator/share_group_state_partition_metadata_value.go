@@ -184,7 +184,7 @@ func (m *ShareGroupStatePartitionMetadataValue) encode(e *codec.Encoder, b []byt
 	b = codec.AppendCompactLen(b, len(m.DeletingTopics))
 	for j, list := 0, m.DeletingTopics; j < len(list); j++ {
 		elem := &list[j]
-		b = codec.AppendUUID(b, elem.TopicId)
+		b = codec.AppendUUID(b, &elem.TopicId)
 		b = append(e.CompactStringLen(b, len(elem.TopicName), "TopicName"), elem.TopicName...)
 		b = e.UnknownTags(b, elem.UnknownTags)
 		if e.Failed() {
@@ -234,7 +234,7 @@ func (m *ShareGroupStatePartitionMetadataValue) decode(d *codec.Decoder, b []byt
 }
 
 func (m *ShareGroupStatePartitionMetadataValueTopicPartitionsInfo) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendUUID(b, m.TopicId)
+	b = codec.AppendUUID(b, &m.TopicId)
 	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
 	b = codec.AppendCompactInt32s(b, m.Partitions)
 	return e.UnknownTags(b, m.UnknownTags)

@@ -176,7 +176,7 @@ func (m *AddRaftVoterRequest) encode(e *codec.Encoder, b []byte, version int16) 
 	p := codec.LastRun(b, 24)
 	p.PutInt32(0, m.TimeoutMs)
 	p.PutInt32(4, m.VoterId)
-	p.PutUUID(8, m.VoterDirectoryId)
+	p.PutUUID(8, &m.VoterDirectoryId)
 
 	b = codec.AppendCompactLen(b, len(m.Listeners))
 	if e.Failed() {

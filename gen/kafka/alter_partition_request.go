@@ -274,7 +274,7 @@ func (m *AlterPartitionRequest) decode(d *codec.Decoder, b []byte, i int, versio
 }
 
 func (m *AlterPartitionRequestTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendUUID(b, m.TopicId)
+	b = codec.AppendUUID(b, &m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j := range m.Partitions {

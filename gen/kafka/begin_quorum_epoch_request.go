@@ -401,7 +401,7 @@ func (m *BeginQuorumEpochRequestTopicData) encodeFlexible(e *codec.Encoder, b []
 		b = codec.Extend(b, 28)
 		p := codec.LastRun(b, 28)
 		p.PutInt32(0, elem.PartitionIndex)
-		p.PutUUID(4, elem.VoterDirectoryId)
+		p.PutUUID(4, &elem.VoterDirectoryId)
 		p.PutInt32(20, elem.LeaderId)
 		p.PutInt32(24, elem.LeaderEpoch)
 

@@ -250,7 +250,7 @@ func (m *BrokerRegistrationRequestFeature) SetDefaults() { *m = BrokerRegistrati
 func (m *BrokerRegistrationRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendInt32(b, m.BrokerId)
 	b = append(e.CompactStringLen(b, len(m.ClusterId), "ClusterId"), m.ClusterId...)
-	b = codec.AppendUUID(b, m.IncarnationId)
+	b = codec.AppendUUID(b, &m.IncarnationId)
 
 	b = codec.AppendCompactLen(b, len(m.Listeners))
 	if e.Failed() {

@@ -205,7 +205,7 @@ func (m *ControllerRegistrationRequest) encode(e *codec.Encoder, b []byte, versi
 	b = codec.Extend(b, 21)
 	p := codec.LastRun(b, 21)
 	p.PutInt32(0, m.ControllerId)
-	p.PutUUID(4, m.IncarnationId)
+	p.PutUUID(4, &m.IncarnationId)
 	p.PutBool(20, m.ZkMigrationReady)
 
 	b = codec.AppendCompactLen(b, len(m.Listeners))

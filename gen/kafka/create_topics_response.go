@@ -368,7 +368,7 @@ func (m *CreateTopicsResponseCreatableTopicResult) decodeClassic(d *codec.Decode
 func (m *CreateTopicsResponseCreatableTopicResult) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	if version >= 7 {
-		b = codec.AppendUUID(b, m.TopicId)
+		b = codec.AppendUUID(b, &m.TopicId)
 	}
 	b = codec.AppendErrorCode(b, m.ErrorCode)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)

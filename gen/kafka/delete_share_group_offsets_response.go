@@ -163,7 +163,7 @@ func (m *DeleteShareGroupOffsetsResponse) encode(e *codec.Encoder, b []byte, ver
 
 		b = codec.Extend(b, 18)
 		p := codec.LastRun(b, 18)
-		p.PutUUID(0, elem.TopicId)
+		p.PutUUID(0, &elem.TopicId)
 		p.PutErrorCode(16, elem.ErrorCode)
 
 		b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")

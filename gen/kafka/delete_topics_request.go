@@ -166,7 +166,7 @@ func (m *DeleteTopicsRequest) encode(e *codec.Encoder, b []byte, version int16) 
 		for j, list := 0, m.Topics; j < len(list); j++ {
 			elem := &list[j]
 			b = e.CompactNullString(b, elem.Name, "Name")
-			b = codec.AppendUUID(b, elem.TopicId)
+			b = codec.AppendUUID(b, &elem.TopicId)
 			b = e.UnknownTags(b, elem.UnknownTags)
 			if e.Failed() {
 				return e.InElement(b, "Topics", j)

@@ -207,7 +207,7 @@ func (m *DeleteTopicsResponse) encode(e *codec.Encoder, b []byte, version int16)
 			b = append(e.CompactStringLen(b, len(elem.Name.Value), "Name"), elem.Name.Value...)
 		} else {
 			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Name), "Name"), elem.Name)
-			b = codec.AppendUUID(b, elem.TopicId)
+			b = codec.AppendUUID(b, &elem.TopicId)
 		}
 		b = codec.AppendErrorCode(b, elem.ErrorCode)
 		if version >= 5 {

@@ -576,7 +576,7 @@ func (m *DescribeQuorumResponseNode) decode(d *codec.Decoder, b []byte, i int, v
 func (m *DescribeQuorumResponseReplicaState) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendInt32(b, m.ReplicaId)
 	if version >= 2 {
-		b = codec.AppendUUID(b, m.ReplicaDirectoryId)
+		b = codec.AppendUUID(b, &m.ReplicaDirectoryId)
 	} else if m.ReplicaDirectoryId != (kwire.UUID{}) {
 		return e.NotInVersion("ReplicaDirectoryId")
 	}

@@ -333,7 +333,7 @@ func (m *DescribeTopicPartitionsResponseTopic) encode(e *codec.Encoder, b []byte
 
 	b = codec.Extend(b, 17)
 	p := codec.LastRun(b, 17)
-	p.PutUUID(0, m.TopicId)
+	p.PutUUID(0, &m.TopicId)
 	p.PutBool(16, m.IsInternal)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))

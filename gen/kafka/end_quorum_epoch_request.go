@@ -469,7 +469,7 @@ func (m *EndQuorumEpochRequestPartitionData) encodeFlexible(e *codec.Encoder, b 
 		b = codec.Extend(b, 20)
 		p := codec.LastRun(b, 20)
 		p.PutInt32(0, elem.CandidateId)
-		p.PutUUID(4, elem.CandidateDirectoryId)
+		p.PutUUID(4, &elem.CandidateDirectoryId)
 
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields

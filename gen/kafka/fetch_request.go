@@ -519,7 +519,7 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 		if version <= 12 {
 			b = append(e.CompactStringLen(b, len(elem.Topic), "Topic"), elem.Topic...)
 		} else {
-			b = codec.AppendUUID(b, elem.TopicId)
+			b = codec.AppendUUID(b, &elem.TopicId)
 		}
 		b = codec.AppendCompactInt32s(b, elem.Partitions)
 		b = e.UnknownTags(b, elem.UnknownTags)
@@ -786,7 +786,7 @@ func (m *FetchRequestTopic) encodeFlexible(e *codec.Encoder, b []byte, version i
 	if version <= 12 {
 		b = append(e.CompactStringLen(b, len(m.Topic), "Topic"), m.Topic...)
 	} else {
-		b = codec.AppendUUID(b, m.TopicId)
+		b = codec.AppendUUID(b, &m.TopicId)
 	}
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
@@ -869,7 +869,7 @@ func (m *FetchRequestPartition) encodeTags(e *codec.Encoder, b []byte, version i
 	var start int
 	if version >= 17 && m.ReplicaDirectoryId != (kwire.UUID{}) {
 		b, start = e.BeginTag(b, 0)
-		b = codec.AppendUUID(b, m.ReplicaDirectoryId)
+		b = codec.AppendUUID(b, &m.ReplicaDirectoryId)
 		b = e.EndTag(b, start)
 	}
 	if version >= 18 && m.HighWatermark != 9223372036854775807 {

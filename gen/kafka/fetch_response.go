@@ -725,7 +725,7 @@ func (m *FetchResponseFetchableTopicResponse) encodeFlexible(e *codec.Encoder, b
 	if version <= 12 {
 		b = append(e.CompactStringLen(b, len(m.Topic), "Topic"), m.Topic...)
 	} else {
-		b = codec.AppendUUID(b, m.TopicId)
+		b = codec.AppendUUID(b, &m.TopicId)
 	}
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))

@@ -350,7 +350,7 @@ func (m *FetchSnapshotRequestPartitionSnapshot) encodeTags(e *codec.Encoder, b [
 	var start int
 	if version >= 1 && m.ReplicaDirectoryId != (kwire.UUID{}) {
 		b, start = e.BeginTag(b, 0)
-		b = codec.AppendUUID(b, m.ReplicaDirectoryId)
+		b = codec.AppendUUID(b, &m.ReplicaDirectoryId)
 		b = e.EndTag(b, start)
 	}
 	// Unknown tags come last, and must be 1 or higher.

@@ -93,7 +93,7 @@ func (m *GetTelemetrySubscriptionsRequest) DecodeIn(arena *kwire.Arena, src []by
 
 // encode appends m to b, and records the first error in e.
 func (m *GetTelemetrySubscriptionsRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendUUID(b, m.ClientInstanceId)
+	b = codec.AppendUUID(b, &m.ClientInstanceId)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

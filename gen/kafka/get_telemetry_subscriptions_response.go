@@ -131,7 +131,7 @@ func (m *GetTelemetrySubscriptionsResponse) encode(e *codec.Encoder, b []byte, v
 	p := codec.LastRun(b, 26)
 	p.PutInt32(0, m.ThrottleTimeMs)
 	p.PutErrorCode(4, m.ErrorCode)
-	p.PutUUID(6, m.ClientInstanceId)
+	p.PutUUID(6, &m.ClientInstanceId)
 	p.PutInt32(22, m.SubscriptionId)
 
 	b = codec.AppendInts(b, codec.Compact, m.AcceptedCompressionTypes)

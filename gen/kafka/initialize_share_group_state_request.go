@@ -199,7 +199,7 @@ func (m *InitializeShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i 
 }
 
 func (m *InitializeShareGroupStateRequestInitializeStateData) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendUUID(b, m.TopicId)
+	b = codec.AppendUUID(b, &m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {

@@ -168,7 +168,7 @@ func (m *LeaderChangeMessage) decode(d *codec.Decoder, b []byte, i int, version 
 func (m *LeaderChangeMessageVoter) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendInt32(b, m.VoterId)
 	if version >= 1 {
-		b = codec.AppendUUID(b, m.VoterDirectoryId)
+		b = codec.AppendUUID(b, &m.VoterDirectoryId)
 	} else if m.VoterDirectoryId != (kwire.UUID{}) {
 		return e.NotInVersion("VoterDirectoryId")
 	}

@@ -245,7 +245,7 @@ func (m *MetadataRequest) encode(e *codec.Encoder, b []byte, version int16) []by
 	for j, list := 0, m.Topics; j < len(list); j++ {
 		elem := &list[j]
 		if version >= 10 {
-			b = codec.AppendUUID(b, elem.TopicId)
+			b = codec.AppendUUID(b, &elem.TopicId)
 			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Name), "Name"), elem.Name)
 		} else {
 			if !elem.Name.Valid {

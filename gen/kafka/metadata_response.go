@@ -670,7 +670,7 @@ func (m *MetadataResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, versi
 		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Name), "Name"), m.Name)
 	}
 	if version >= 10 {
-		b = codec.AppendUUID(b, m.TopicId)
+		b = codec.AppendUUID(b, &m.TopicId)
 	}
 	b = codec.AppendBool(b, m.IsInternal)
 

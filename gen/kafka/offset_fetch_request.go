@@ -427,7 +427,7 @@ func (m *OffsetFetchRequestGroup) encode(e *codec.Encoder, b []byte, version int
 		if version <= 9 {
 			b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
 		} else {
-			b = codec.AppendUUID(b, elem.TopicId)
+			b = codec.AppendUUID(b, &elem.TopicId)
 		}
 		b = codec.AppendCompactInt32s(b, elem.PartitionIndexes)
 		b = e.UnknownTags(b, elem.UnknownTags)

@@ -119,7 +119,7 @@ func (m *PushTelemetryRequest) DecodeIn(arena *kwire.Arena, src []byte, version 
 func (m *PushTelemetryRequest) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 22)
 	p := codec.LastRun(b, 22)
-	p.PutUUID(0, m.ClientInstanceId)
+	p.PutUUID(0, &m.ClientInstanceId)
 	p.PutInt32(16, m.SubscriptionId)
 	p.PutBool(20, m.Terminating)
 	p.PutInt8(21, m.CompressionType)

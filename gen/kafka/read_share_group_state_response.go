@@ -234,7 +234,7 @@ func (m *ReadShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int, 
 }
 
 func (m *ReadShareGroupStateResponseReadStateResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendUUID(b, m.TopicId)
+	b = codec.AppendUUID(b, &m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j := range m.Partitions {

@@ -115,7 +115,7 @@ func (m *RemoveRaftVoterRequest) encode(e *codec.Encoder, b []byte, version int1
 	b = codec.Extend(b, 20)
 	p := codec.LastRun(b, 20)
 	p.PutInt32(0, m.VoterId)
-	p.PutUUID(4, m.VoterDirectoryId)
+	p.PutUUID(4, &m.VoterDirectoryId)
 
 	return e.UnknownTags(b, m.UnknownTags)
 }

@@ -365,7 +365,7 @@ func (m *ShareFetchRequest) encode(e *codec.Encoder, b []byte, version int16) []
 	b = codec.AppendCompactLen(b, len(m.ForgottenTopicsData))
 	for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
 		elem := &list[j]
-		b = codec.AppendUUID(b, elem.TopicId)
+		b = codec.AppendUUID(b, &elem.TopicId)
 		b = codec.AppendCompactInt32s(b, elem.Partitions)
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -421,7 +421,7 @@ func (m *ShareFetchRequest) decode(d *codec.Decoder, b []byte, i int, version in
 }
 
 func (m *ShareFetchRequestFetchTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendUUID(b, m.TopicId)
+	b = codec.AppendUUID(b, &m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j := range m.Partitions {

@@ -416,7 +416,7 @@ func (m *ShareGroupDescribeResponseAssignment) encode(e *codec.Encoder, b []byte
 	b = codec.AppendCompactLen(b, len(m.TopicPartitions))
 	for j, list := 0, m.TopicPartitions; j < len(list); j++ {
 		elem := &list[j]
-		b = codec.AppendUUID(b, elem.TopicId)
+		b = codec.AppendUUID(b, &elem.TopicId)
 		b = append(e.CompactStringLen(b, len(elem.TopicName), "TopicName"), elem.TopicName...)
 		b = codec.AppendCompactInt32s(b, elem.Partitions)
 		b = e.UnknownTags(b, elem.UnknownTags)

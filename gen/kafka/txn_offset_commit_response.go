@@ -274,7 +274,7 @@ func (m *TxnOffsetCommitResponseTopic) encodeFlexible(e *codec.Encoder, b []byte
 	if version <= 5 {
 		b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
 	} else {
-		b = codec.AppendUUID(b, m.TopicId)
+		b = codec.AppendUUID(b, &m.TopicId)
 	}
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))

@@ -202,7 +202,7 @@ func (m *UpdateRaftVoterRequest) encode(e *codec.Encoder, b []byte, version int1
 	p := codec.LastRun(b, 24)
 	p.PutInt32(0, m.CurrentLeaderEpoch)
 	p.PutInt32(4, m.VoterId)
-	p.PutUUID(8, m.VoterDirectoryId)
+	p.PutUUID(8, &m.VoterDirectoryId)
 
 	b = codec.AppendCompactLen(b, len(m.Listeners))
 	if e.Failed() {

@@ -257,8 +257,8 @@ func (m *VoteRequestTopicData) encode(e *codec.Encoder, b []byte, version int16)
 		if version >= 1 {
 			b = codec.Extend(b, 32)
 			p = codec.LastRun(b, 32)
-			p.PutUUID(0, elem.ReplicaDirectoryId)
-			p.PutUUID(16, elem.VoterDirectoryId)
+			p.PutUUID(0, &elem.ReplicaDirectoryId)
+			p.PutUUID(16, &elem.VoterDirectoryId)
 		}
 
 		b = codec.Extend(b, 12)

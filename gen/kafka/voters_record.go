@@ -215,7 +215,7 @@ func (m *VotersRecordVoter) encode(e *codec.Encoder, b []byte, version int16) []
 	b = codec.Extend(b, 20)
 	p := codec.LastRun(b, 20)
 	p.PutInt32(0, m.VoterId)
-	p.PutUUID(4, m.VoterDirectoryId)
+	p.PutUUID(4, &m.VoterDirectoryId)
 
 	b = codec.AppendCompactLen(b, len(m.Endpoints))
 	for j, list := 0, m.Endpoints; j < len(list); j++ {

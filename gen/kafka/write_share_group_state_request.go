@@ -261,7 +261,7 @@ func (m *WriteShareGroupStateRequest) decode(d *codec.Decoder, b []byte, i int, 
 }
 
 func (m *WriteShareGroupStateRequestWriteStateData) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendUUID(b, m.TopicId)
+	b = codec.AppendUUID(b, &m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j := range m.Partitions {

@@ -184,7 +184,7 @@ func (m *WriteShareGroupStateResponse) decode(d *codec.Decoder, b []byte, i int,
 }
 
 func (m *WriteShareGroupStateResponseWriteStateResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendUUID(b, m.TopicId)
+	b = codec.AppendUUID(b, &m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {

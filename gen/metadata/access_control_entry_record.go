@@ -117,7 +117,7 @@ func (m *AccessControlEntryRecord) DecodeIn(arena *kwire.Arena, src []byte, vers
 func (m *AccessControlEntryRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 17)
 	p := codec.LastRun(b, 17)
-	p.PutUUID(0, m.Id)
+	p.PutUUID(0, &m.Id)
 	p.PutInt8(16, m.ResourceType)
 
 	b = append(e.CompactStringLen(b, len(m.ResourceName), "ResourceName"), m.ResourceName...)

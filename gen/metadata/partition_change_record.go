@@ -170,7 +170,7 @@ func (m *PartitionChangeRecord) encode(e *codec.Encoder, b []byte, version int16
 	b = codec.Extend(b, 20)
 	p := codec.LastRun(b, 20)
 	p.PutInt32(0, m.PartitionId)
-	p.PutUUID(4, m.TopicId)
+	p.PutUUID(4, &m.TopicId)
 
 	if version == 0 {
 		if m.Directories != nil {

@@ -171,7 +171,7 @@ func (m *PartitionRecord) encode(e *codec.Encoder, b []byte, version int16) []by
 	b = codec.Extend(b, 20)
 	p := codec.LastRun(b, 20)
 	p.PutInt32(0, m.PartitionId)
-	p.PutUUID(4, m.TopicId)
+	p.PutUUID(4, &m.TopicId)
 
 	b = codec.AppendInts(b, codec.Compact, m.Replicas)
 	b = codec.AppendInts(b, codec.Compact, m.Isr)

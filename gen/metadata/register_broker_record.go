@@ -259,7 +259,7 @@ func (m *RegisterBrokerRecord) encode(e *codec.Encoder, b []byte, version int16)
 
 	b = codec.Extend(b, 24)
 	p := codec.LastRun(b, 24)
-	p.PutUUID(0, m.IncarnationId)
+	p.PutUUID(0, &m.IncarnationId)
 	p.PutInt64(16, m.BrokerEpoch)
 
 	b = codec.AppendCompactLen(b, len(m.EndPoints))

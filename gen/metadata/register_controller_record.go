@@ -197,7 +197,7 @@ func (m *RegisterControllerRecord) encode(e *codec.Encoder, b []byte, version in
 	b = codec.Extend(b, 21)
 	p := codec.LastRun(b, 21)
 	p.PutInt32(0, m.ControllerId)
-	p.PutUUID(4, m.IncarnationId)
+	p.PutUUID(4, &m.IncarnationId)
 	p.PutBool(20, m.ZkMigrationReady)
 
 	b = codec.AppendCompactLen(b, len(m.EndPoints))

@@ -82,7 +82,7 @@ func (m *RemoveAccessControlEntryRecord) DecodeIn(arena *kwire.Arena, src []byte
 
 // encode appends m to b, and records the first error in e.
 func (m *RemoveAccessControlEntryRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendUUID(b, m.Id)
+	b = codec.AppendUUID(b, &m.Id)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

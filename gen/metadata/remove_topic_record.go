@@ -78,7 +78,7 @@ func (m *RemoveTopicRecord) DecodeIn(arena *kwire.Arena, src []byte, version int
 
 // encode appends m to b, and records the first error in e.
 func (m *RemoveTopicRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendUUID(b, m.TopicId)
+	b = codec.AppendUUID(b, &m.TopicId)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

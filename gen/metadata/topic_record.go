@@ -82,7 +82,7 @@ func (m *TopicRecord) DecodeIn(arena *kwire.Arena, src []byte, version int16, fl
 // encode appends m to b, and records the first error in e.
 func (m *TopicRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
-	b = codec.AppendUUID(b, m.TopicId)
+	b = codec.AppendUUID(b, &m.TopicId)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 

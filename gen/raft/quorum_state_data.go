@@ -177,7 +177,7 @@ func (m *QuorumStateData) encode(e *codec.Encoder, b []byte, version int16) []by
 	p.PutInt32(8, m.VotedId)
 
 	if version >= 1 {
-		b = codec.AppendUUID(b, m.VotedDirectoryId)
+		b = codec.AppendUUID(b, &m.VotedDirectoryId)
 		if m.AppliedOffset != 0 {
 			return e.NotInVersion("AppliedOffset")
 		}

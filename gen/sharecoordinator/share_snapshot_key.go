@@ -94,7 +94,7 @@ func (m *ShareSnapshotKey) encode(e *codec.Encoder, b []byte, version int16) []b
 
 	b = codec.Extend(b, 20)
 	p := codec.LastRun(b, 20)
-	p.PutUUID(0, m.TopicId)
+	p.PutUUID(0, &m.TopicId)
 	p.PutInt32(16, m.Partition)
 
 	return b

@@ -93,7 +93,7 @@ func (m *ShareUpdateKey) encode(e *codec.Encoder, b []byte, version int16) []byt
 
 	b = codec.Extend(b, 20)
 	p := codec.LastRun(b, 20)
-	p.PutUUID(0, m.TopicId)
+	p.PutUUID(0, &m.TopicId)
 	p.PutInt32(16, m.Partition)
 
 	return b

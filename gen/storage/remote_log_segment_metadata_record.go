@@ -344,7 +344,7 @@ func (m *RemoteLogSegmentMetadataRecord) decodeTags(d *codec.Decoder, b []byte, 
 
 func (m *RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = e.InField(m.TopicIdPartition.encode(e, b, version), "TopicIdPartition")
-	b = codec.AppendUUID(b, m.Id)
+	b = codec.AppendUUID(b, &m.Id)
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
@@ -359,7 +359,7 @@ func (m *RemoteLogSegmentMetadataRecordTopicIdPartitionEntry) encode(e *codec.En
 
 	b = codec.Extend(b, 20)
 	p := codec.LastRun(b, 20)
-	p.PutUUID(0, m.Id)
+	p.PutUUID(0, &m.Id)
 	p.PutInt32(16, m.Partition)
 
 	return e.UnknownTags(b, m.UnknownTags)

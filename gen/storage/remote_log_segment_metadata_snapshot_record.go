@@ -179,7 +179,7 @@ func (m *RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry) SetDefau
 func (m *RemoteLogSegmentMetadataSnapshotRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.Extend(b, 52)
 	p := codec.LastRun(b, 52)
-	p.PutUUID(0, m.SegmentId)
+	p.PutUUID(0, &m.SegmentId)
 	p.PutInt64(16, m.StartOffset)
 	p.PutInt64(24, m.EndOffset)
 	p.PutInt32(32, m.BrokerId)

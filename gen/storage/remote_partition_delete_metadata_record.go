@@ -160,7 +160,7 @@ func (m *RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry) encode(e *cod
 
 	b = codec.Extend(b, 20)
 	p := codec.LastRun(b, 20)
-	p.PutUUID(0, m.Id)
+	p.PutUUID(0, &m.Id)
 	p.PutInt32(16, m.Partition)
 
 	return e.UnknownTags(b, m.UnknownTags)

@@ -342,7 +342,7 @@ func (m *SubscriptionInfoData) encode(e *codec.Encoder, b []byte, version int16)
 	} else if m.LatestSupportedVersion != -1 {
 		return e.NotInVersionWithDefault("latestSupportedVersion", "-1")
 	}
-	b = codec.AppendUUID(b, m.ProcessId)
+	b = codec.AppendUUID(b, &m.ProcessId)
 
 	if version <= 6 {
 		b = codec.AppendClassicLen(b, len(m.PrevTasks))

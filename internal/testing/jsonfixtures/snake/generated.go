@@ -584,7 +584,7 @@ func (m *Batch) encode(e *codec.Encoder, b []byte, version int16) []byte {
 
 	b = append(e.CompactStringLen(b, len(m.Kind), "Kind"), m.Kind...)
 	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Note), "Note"), m.Note)
-	b = codec.AppendUUID(b, m.Id)
+	b = codec.AppendUUID(b, &m.Id)
 	b = e.CompactBytes(b, codec.Compact|codec.Nullable, m.Data)
 	b = codec.AppendInts(b, codec.Compact|codec.Nullable, m.JobIDs)
 	b = codec.AppendInts(b, codec.Compact, m.Levels)
@@ -1071,7 +1071,7 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 	b = codec.AppendCompactLen(b, len(m.ForgottenTopicsData))
 	for j, list := 0, m.ForgottenTopicsData; j < len(list); j++ {
 		elem := &list[j]
-		b = codec.AppendUUID(b, elem.TopicId)
+		b = codec.AppendUUID(b, &elem.TopicId)
 		b = codec.AppendCompactInt32s(b, elem.Partitions)
 		if elem.UnknownTags.IsEmpty() {
 			b = append(b, 0) // no tagged fields
@@ -1133,7 +1133,7 @@ func (m *FetchRequestReplicaState) encode(e *codec.Encoder, b []byte, version in
 }
 
 func (m *FetchRequestTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendUUID(b, m.TopicId)
+	b = codec.AppendUUID(b, &m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	for j, list := 0, m.Partitions; j < len(list); j++ {
@@ -1174,7 +1174,7 @@ func (m *FetchRequestPartition) encodeTags(e *codec.Encoder, b []byte, version i
 	var start int
 	if m.ReplicaDirectoryId != (kwire.UUID{}) {
 		b, start = e.BeginTag(b, 0)
-		b = codec.AppendUUID(b, m.ReplicaDirectoryId)
+		b = codec.AppendUUID(b, &m.ReplicaDirectoryId)
 		b = e.EndTag(b, start)
 	}
 	if m.HighWatermark != 9223372036854775807 {
