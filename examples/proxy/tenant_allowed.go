@@ -86,7 +86,7 @@ func checkSubscriptions(request kframe.Frame) error {
 		}
 
 		version := min(int16(binary.BigEndian.Uint16(data)), s.Info().Highest)
-		if version > 0 && s.Decode(data[2:], 0) == nil {
+		if version > 0 && s.DecodeWith(data[2:], 0, elementLimit) == nil {
 			continue // it ends after the user data, as those of kafka-go do
 		}
 		for _, err := range kapi.TopicNames().All(kframe.Frame{Message: &s, Version: version, Content: data[2:]}) {

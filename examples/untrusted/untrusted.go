@@ -16,7 +16,7 @@ func PrintValues(to io.Writer, from io.Reader) error {
 	if err != nil {
 		return err
 	}
-	_, body, err := kafka.DecodeRequest(frame)
+	_, body, err := kafka.DecodeRequestWith(frame, kwire.MaxElements(500_000))
 	if err != nil {
 		return err
 	}

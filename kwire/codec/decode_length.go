@@ -65,7 +65,7 @@ func (d *Decoder) count(b []byte, i int, form Form, size int, name string) (n, n
 			n, next = classicCount(b, i)
 		}
 
-		if n >= 0 && int64(n)*int64(size) <= int64(len(b)-next) {
+		if n >= 0 && int64(n)*int64(size) <= int64(len(b)-next) && d.flags < oneElement {
 			return n, next
 		}
 		if n == -1 && form&Nullable != 0 {
@@ -94,7 +94,7 @@ func classicCount(b []byte, i int) (n, next int) {
 	return unread, i
 }
 
-// countSlow handles multibyte varints, negative lengths and errors.
+// countSlow handles multibyte varints, negative lengths, the limit on elements, and errors.
 func (d *Decoder) countSlow(b []byte, i int, form Form, size int, name string) (n, next int) {
 	if i < 0 {
 		return -1, i
@@ -107,11 +107,30 @@ func (d *Decoder) countSlow(b []byte, i int, form Form, size int, name string) (
 		err = nullAt(i)
 	case n > 0 && n > (len(b)-next)/size:
 		err = tooMany(b, i, next, n, size)
+	case n > 0 && !d.takeElements(n):
+		err = overLimit(i)
 	default:
 		return n, next
 	}
 	return -1, d.fail(i, err, name)
 }
+
+// oneElement is the unit in which the flags hold the limit of [kwire.MaxElements], plus one.
+const oneElement kwire.DecodeFlags = 1 << 4
+
+// takeElements deducts n elements from the limit, if there is one, and reports whether they fit.
+func (d *Decoder) takeElements(n int) bool {
+	if d.flags < oneElement {
+		return true
+	}
+	if n >= int(d.flags/oneElement) {
+		return false
+	}
+	d.flags -= kwire.DecodeFlags(n) * oneElement
+	return true
+}
+
+func overLimit(i int) *kwire.Error { return &kwire.Error{Offset: i, Err: kwire.ErrTooManyElements} }
 
 // tooMany returns the error for an array with more elements than the rest of
 // the input can contain. Checking this before memory is allocated protects
