@@ -10,7 +10,7 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// connectThroughGateway returns a client of a gateway to n that follows docs/server.md.
+// connectThroughGateway returns a client of a gateway to n that forwards with DoContext.
 func connectThroughGateway(t *testing.T, n *network) *kapi.Cluster {
 	t.Helper()
 	config := n.config()
