@@ -2,6 +2,7 @@ package kapi_test
 
 import (
 	"context"
+	"crypto/rand"
 	"fmt"
 	"log"
 
@@ -11,8 +12,10 @@ import (
 
 func ExampleServerSASL() {
 	users := map[string]kapi.Credential{"alice": kapi.NewCredential("pear")} // store these, not the passwords
+	decoy := kapi.NewCredential(rand.Text())                                 // store this with them
 	server := &kapi.Server{SASL: &kapi.ServerSASL{
 		Lookup: func(_ context.Context, user string) (kapi.Credential, error) { return users[user], nil },
+		Decoy:  decoy,
 	}}
 	kapi.HandleContext(server,
 		func(ctx context.Context, _ *kapi.RequestHeader, _ *kafka.HeartbeatRequest, _ *kafka.HeartbeatResponse) error {

@@ -79,6 +79,7 @@ func startBroker(t *testing.T, lifetime time.Duration) *broker {
 	users := map[string]kapi.Credential{"alice": kapi.NewCredential("pear")}
 	b.SASL = &kapi.ServerSASL{
 		Lookup:     func(_ context.Context, user string) (kapi.Credential, error) { return users[user], nil },
+		Decoy:      kapi.NewCredential("decoy"),
 		CheckToken: checkUnsignedToken,
 		Lifetime:   lifetime,
 	}
