@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
 	"math/rand/v2"
 	"net"
@@ -35,6 +36,10 @@ func newBroker(dir, addr string) (*broker, error) {
 	if err := errors.Join(addrErr, portErr); err != nil {
 		return nil, err
 	}
+	if host == "" || net.ParseIP(host).IsUnspecified() || port == 0 {
+		return nil, fmt.Errorf("clients cannot connect to %s: set -advertise", addr)
+	}
+
 	s, err := openStorage(dir)
 	return &broker{storage: s, host: host, port: int32(port)}, err
 }

@@ -114,6 +114,25 @@ func TestShutdownLetsARunningWriteFinish(t *testing.T) {
 	}
 }
 
+func TestUnreachableAddressIsNotAdvertised(t *testing.T) {
+	for _, addr := range []string{":9093", "0.0.0.0:9093", "[::]:9093", "localhost:0"} {
+		if _, err := newBroker(t.TempDir(), addr); err == nil {
+			t.Errorf("the server would advertise %s", addr)
+		}
+	}
+}
+
+func TestAccountsNeedADecoy(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "users.json")
+	if err := os.WriteFile(file, []byte(`{"users": {}}`), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	if _, err := readAccounts(file); err == nil || !strings.Contains(err.Error(), "decoy") {
+		t.Errorf("got the error %v, want one about the decoy", err)
+	}
+}
+
 // A program is a running server.
 type program struct {
 	addr    string
@@ -133,7 +152,8 @@ func start(t *testing.T, dir string) *program {
 	clients := must(tls.Listen("tcp", "127.0.0.1:0", &tls.Config{Certificates: certified.TLS.Certificates}))
 	addr := clients.Addr().String()
 	b := must(newBroker(dir, addr))
-	server := newServer(b, accounts{Users: map[string]kapi.Credential{"alice": kapi.NewCredential("pear")}})
+	users := map[string]kapi.Credential{"alice": kapi.NewCredential("pear")}
+	server := newServer(b, accounts{Users: users, Decoy: kapi.NewCredential("decoy")})
 
 	ctx, cancel := context.WithCancel(context.Background())
 	stopped := make(chan error)
