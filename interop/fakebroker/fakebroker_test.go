@@ -109,16 +109,16 @@ func TestFranzThroughProxy(t *testing.T) {
 
 // franz produces records, consumes them in a group and commits the offsets, all
 // with franz-go.
-func franz(t *testing.T, addr, topic string) {
+func franz(t *testing.T, addr, topic string, options ...kgo.Opt) {
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
-	cl, err := kgo.NewClient(
+	cl, err := kgo.NewClient(append(options,
 		kgo.SeedBrokers(addr),
 		kgo.ConsumerGroup("g"),
 		kgo.ConsumeTopics(topic),
 		kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()),
 		kgo.DisableAutoCommit(),
-	)
+	)...)
 	if err != nil {
 		t.Fatal(err)
 	}
