@@ -84,6 +84,7 @@ func TestFranzAuthenticatesToGateway(t *testing.T) {
 	credential := kapi.NewCredential("fig")
 	server := &kapi.Server{SASL: &kapi.ServerSASL{
 		Lookup: func(context.Context, string) (kapi.Credential, error) { return credential, nil },
+		Decoy:  kapi.NewCredential("quince"),
 	}}
 	logins := map[string]kapi.SASL{"carol": {Mechanism: "SCRAM-SHA-512", User: "bob", Password: "plum"}}
 	dialer := startGateway(t, server, kapi.Gateway{
