@@ -121,6 +121,20 @@ func TestSimilarTextsStayDistinct(t *testing.T) {
 	}
 }
 
+func TestEachByteOfATextMatters(t *testing.T) {
+	var a Arena
+	for n := 1; n <= 40; n++ {
+		plain := strings.Repeat("x", n)
+		for i := range n {
+			for _, want := range []string{plain, plain[:i] + "y" + plain[i+1:], plain} {
+				if got := a.Text([]byte(want)); got != want {
+					t.Fatalf("got %q, want %q", got, want)
+				}
+			}
+		}
+	}
+}
+
 func TestCopiesDoNotHandOutTheSameMemory(t *testing.T) {
 	var a Arena
 	a.Text([]byte("first"))
