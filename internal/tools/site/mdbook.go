@@ -42,7 +42,7 @@ table { margin-inline: 0; }
 
 /* With the default font size and padding, the table of harmful defaults is too wide for a small laptop. */
 table { font-size: 0.9em; }
-table td, table thead th { padding: 3px 6px; }
+table td, table thead th { padding: 3px 4px; }
 `
 
 // marker is the file by which a later run recognizes the site. mdBook copies it from the book.
