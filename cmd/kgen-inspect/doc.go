@@ -29,7 +29,7 @@
 // "kgen-inspect help COMMAND" describes a command or a topic, and
 // "kgen-inspect help all" prints all of the help.
 //
-// The pages that the help names, such as docs/limits.md, are in kgen's repository:
+// The pages that the help names, such as docs/reference/limits.md, are in kgen's repository:
 // https://github.com/kgen-go/kgen
 //
 // Exit codes:
@@ -267,7 +267,7 @@
 // responses, it warns that clients may bypass it.
 //
 // Printing never blocks forwarding. If the output falls too far behind, tap skips
-// calls and reports the number of bytes skipped; see docs/limits.md.
+// calls and reports the number of bytes skipped; see docs/reference/limits.md.
 //
 // The output hides passwords, tokens and secret configs, unless you pass -show-secrets.
 // The capture that -write records has the exact bytes, secrets included, so only its
@@ -407,7 +407,7 @@
 // messages have the same name or API key, the commands of kgen-inspect
 // use the first, so list a fork before embedded:kafka.
 //
-// To copy schemas from a remote repository, see "kgen help pull" and docs/upstream.md.
+// To copy schemas from a remote repository, see "kgen help pull" and docs/guide/upstream.md.
 //
 // Other sources:
 //
@@ -440,7 +440,7 @@
 //
 // In Kafka's source, kgen reads clients/src/main/resources/common/message. In a binary
 // distribution, it reads the kafka-clients jar. It prints what it picked, or lists the
-// candidates if there are several. See docs/limits.md for the maximum sizes.
+// candidates if there are several. See docs/reference/limits.md for the maximum sizes.
 //
 // Schemas in git:
 //

@@ -11,14 +11,14 @@ import (
 
 // The lint command that the guide recommends for CI must reject half of a new version.
 func TestGuideLintsIncompleteVersions(t *testing.T) {
-	guide, err := os.ReadFile("../../docs/schemas.md")
+	guide, err := os.ReadFile("../../docs/guide/schemas.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	_, section, _ := strings.Cut(string(guide), "## Change a protocol safely")
 	command := regexp.MustCompile(`(?m)^go tool kgen (lint .*) schemas\r?$`).FindStringSubmatch(section)
 	if command == nil {
-		t.Fatal(`docs/schemas.md has no lint command under "Change a protocol safely"`)
+		t.Fatal(`docs/guide/schemas.md has no lint command under "Change a protocol safely"`)
 	}
 
 	const schema = `{"apiKey": 1000, "type": %q, "name": "Put%s", "validVersions": %q, "flexibleVersions": "0+",

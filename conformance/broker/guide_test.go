@@ -16,7 +16,7 @@ import (
 
 const root = "../.."
 
-// The first program in docs/frames.md must list the topics of a real broker.
+// The first program in docs/guide/frames.md must list the topics of a real broker.
 func TestGuideListsTopics(t *testing.T) {
 	const topic = "guide"
 	program := buildTopicLister(t)
@@ -32,13 +32,13 @@ func TestGuideListsTopics(t *testing.T) {
 
 // buildTopicLister follows the guide in a new module, and returns the path of the program.
 func buildTopicLister(t *testing.T) string {
-	page, err := os.ReadFile(root + "/docs/frames.md")
+	page, err := os.ReadFile(root + "/docs/guide/frames.md")
 	must(t, "reading the guide", err)
 	initArgs := regexp.MustCompile(`go tool kgen (init .*)`).FindSubmatch(page)
 	if initArgs == nil {
 		t.Fatal("the guide lacks kgen init")
 	}
-	source := goBlock(t, "frames.md", "// topics/main.go")
+	source := goBlock(t, "guide/frames.md", "// topics/main.go")
 
 	module := t.TempDir()
 	program := filepath.Join(module, "topics.exe")

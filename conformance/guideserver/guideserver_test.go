@@ -1,4 +1,4 @@
-// Package guideserver_test builds the servers in docs/porting-server.md and docs/server.md,
+// Package guideserver_test builds the servers in docs/porting-server.md and docs/libraries/server.md,
 // and sends them requests with franz-go and librdkafka.
 package guideserver_test
 
@@ -113,9 +113,9 @@ type edit struct{ old, new string }
 
 var onFreePort = edit{old: "localhost:19092", new: "127.0.0.1:0"}
 
-// buildPageProgram builds the named file of docs/server.md, and returns the path of the program.
+// buildPageProgram builds the named file of docs/libraries/server.md, and returns the path of the program.
 func buildPageProgram(t *testing.T, name string, edits ...edit) string {
-	_, rest, _ := strings.Cut(readPage(t, "server.md"), "// "+name+"\n")
+	_, rest, _ := strings.Cut(readPage(t, "libraries/server.md"), "// "+name+"\n")
 	source, _, _ := strings.Cut(rest, "```")
 	for _, e := range edits {
 		if !strings.Contains(source, e.old) {

@@ -1,5 +1,5 @@
 // Pinger sends a request of a private protocol over TCP, and serves it. It builds only in
-// a module that has the package ping, which docs/schemas.md generates.
+// a module that has the package ping, which docs/guide/schemas.md generates.
 package main
 
 import (

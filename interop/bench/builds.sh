@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Prints the table of "Compile time and program size" in docs/performance.md. Each row has the CPU
+# Prints the table of "Compile time and program size" in docs/reference/performance.md. Each row has the CPU
 # time to compile one package, as the median of BUILDS builds (default 5), and the size of a program that uses it.
 set -euo pipefail
 export LC_ALL=C GOGC=100
@@ -10,7 +10,7 @@ trap 'rm -rf "$work"' EXIT
 cd "$work"
 
 kmsg=github.com/twmb/franz-go/pkg/kmsg
-ten=$(grep -o 'ApiVersions,Metadata,[^`]*,OffsetFetch' "$root/docs/performance.md")
+ten=$(grep -o 'ApiVersions,Metadata,[^`]*,OffsetFetch' "$root/docs/reference/performance.md")
 
 go build -C "$root" -buildvcs=false -o "$work/kgen" ./cmd/kgen
 cat "$root/go.sum" "$root/interop/go.sum" >go.sum

@@ -1,5 +1,5 @@
 // Clientload measures kapi's client beside franz-go: under overload, on a slow link, with canceled
-// calls, and its CPU time. It prints the tables of "Clients" in docs/performance.md.
+// calls, and its CPU time. It prints the tables of "Clients" in docs/reference/performance.md.
 //
 //	go run ./clientload [-only overload|link|cancel|cpu] [-base CHECKOUT]
 package main

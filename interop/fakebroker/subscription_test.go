@@ -23,7 +23,7 @@ func subscribedTopics(metadata []byte) ([]string, error) {
 	return subscription.Topics, err
 }
 
-// docs/server-checklist.md quotes subscribedTopics, because DecodeVersioned rejects what kafka-go sends.
+// docs/reference/server-rules.md quotes subscribedTopics, because DecodeVersioned rejects what kafka-go sends.
 func TestKafkaGoJoinsBrokerThatReadsSubscriptions(t *testing.T) {
 	b := fakebroker.NewUnstarted()
 	b.AddTopic("orders", 1)

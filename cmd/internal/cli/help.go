@@ -68,7 +68,7 @@ func (t *Tool) PrintOverview(w io.Writer) error {
 "TOOL help COMMAND" describes a command or a topic, and
 "TOOL help all" prints all of the help.
 
-The pages that the help names, such as docs/limits.md, are in kgen's repository:
+The pages that the help names, such as docs/reference/limits.md, are in kgen's repository:
 https://github.com/kgen-go/kgen
 
 `))

@@ -120,7 +120,7 @@ func (mathOnly) Import(path string) (*types.Package, error) {
 // heading. The keys are the cells of that column.
 func table(t *testing.T, heading string) map[string][]string {
 	t.Helper()
-	page, err := os.ReadFile("../../../docs/limits.md")
+	page, err := os.ReadFile("../../../docs/reference/limits.md")
 	if err != nil {
 		t.Fatal(err)
 	}

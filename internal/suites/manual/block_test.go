@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -116,7 +117,7 @@ func TestExcerptsMarkOmittedCode(t *testing.T) {
 	code := func(text string) string { return collapseSpace(lineComment.ReplaceAllString(text, "")) }
 
 	checked := 0
-	for _, page := range pages(t) {
+	for _, page := range slices.Concat(pages(t), exampleReadmes(t)) {
 		for _, b := range parseBlocks(readPage(t, page)) {
 			source, err := os.ReadFile(filepath.Join(root, b.excerpt))
 			if err != nil || b.language != "go" {
@@ -127,7 +128,7 @@ func TestExcerptsMarkOmittedCode(t *testing.T) {
 			for part := range strings.SplitSeq(b.text, "// ...\n") {
 				if !strings.Contains(code(string(source)), code(part)) {
 					t.Errorf("%s:%d: the block differs from %s; copy it again, or mark an omission with // ...",
-						filepath.Base(page), b.line, b.excerpt)
+						pageName(page), b.line, b.excerpt)
 				}
 			}
 		}

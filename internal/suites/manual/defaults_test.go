@@ -12,12 +12,12 @@ import (
 	"github.com/kgen-go/kgen/internal/kafkadata/defaults"
 )
 
-var update = flag.Bool("update", false, "rewrite the table of harmful defaults in docs/defaults.md")
+var update = flag.Bool("update", false, "rewrite the table of harmful defaults in docs/reference/defaults.md")
 
 const defaultsHeading = "| in | value | effect | set it to | `kapi` | vet |\n"
 
 func TestHarmfulDefaults(t *testing.T) {
-	const path = docs + "defaults.md"
+	path := findPage(t, "defaults.md")
 	before, got, found := strings.Cut(readPage(t, path), defaultsHeading)
 	if !found {
 		t.Fatalf("%s has no table with the heading %s", path, defaultsHeading)

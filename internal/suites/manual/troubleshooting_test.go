@@ -15,7 +15,7 @@ import (
 var quotedMessage = regexp.MustCompile("(?m)^### `(.*)`$")
 
 func TestTroubleshootingQuotesRealMessages(t *testing.T) {
-	quotes := quotedMessage.FindAllStringSubmatch(readPage(t, docs+"troubleshooting.md"), -1)
+	quotes := quotedMessage.FindAllStringSubmatch(readPage(t, findPage(t, "troubleshooting.md")), -1)
 	if len(quotes) == 0 {
 		t.Fatal("troubleshooting.md quotes no message")
 	}

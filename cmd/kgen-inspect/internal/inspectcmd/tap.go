@@ -30,7 +30,7 @@ unchanged. If tap cannot rewrite addresses, as in TLS connections and malformed
 responses, it warns that clients may bypass it.
 
 Printing never blocks forwarding. If the output falls too far behind, tap skips
-calls and reports the number of bytes skipped; see docs/limits.md.
+calls and reports the number of bytes skipped; see docs/reference/limits.md.
 
 The output hides passwords, tokens and secret configs, unless you pass -show-secrets.
 The capture that -write records has the exact bytes, secrets included, so only its

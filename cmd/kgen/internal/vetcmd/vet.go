@@ -33,9 +33,9 @@ The rules are:
 
 ` + describeRules() + `
 The unset rule reports a field that you must set, because its default does not work with
-the receiver: the broker or client that gets the message. See docs/defaults.md for a list.
+the receiver: the broker or client that gets the message. See docs/reference/defaults.md for a list.
 
-See docs/vet.md for an example of each rule, and for the bugs that vet can miss.
+See docs/guide/vet.md for an example of each rule, and for the bugs that vet can miss.
 
 Packages are named as for go vet, and default to the current directory. A directory
 pattern may point into another module. Vet skips generated files and selects the

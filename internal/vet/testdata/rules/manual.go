@@ -8,7 +8,7 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// docs/vet.md quotes these functions, or describes what vet misses in them.
+// docs/guide/vet.md quotes these functions, or describes what vet misses in them.
 
 func manualDefault(topic *kafka.ListOffsetsRequestTopic) {
 	p := kafka.ListOffsetsRequestPartition{Timestamp: -1} // want CurrentLeaderEpoch: -1 [default] fix

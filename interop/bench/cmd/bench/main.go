@@ -10,7 +10,7 @@
 //
 //	-quick    takes short samples, for rough figures
 //	-publish  runs at least ten passes. It also measures kapi, and rewrites the
-//	          tables in docs/performance.md and bench/README.md
+//	          tables in docs/reference/performance.md and bench/README.md
 //
 // -traffic restricts a run, and what it publishes, to the recorded traffic.
 // bench/README.md says how long each mode takes.
@@ -93,7 +93,7 @@ func parseFlags(args []string) (options, error) {
 	flags.StringVar(&o.from, "from", "", "report on a `file` of samples instead of running benchmarks")
 	flags.StringVar(&o.out, "out", "", "write the results to this `file` instead of bench/RESULTS.md")
 	flags.DurationVar(&o.limit, "limit", 0, "skip the passes that would end later than this after the start")
-	flags.BoolVar(&o.publish, "publish", false, "rewrite the tables in docs/performance.md and bench/README.md")
+	flags.BoolVar(&o.publish, "publish", false, "rewrite the tables in docs/reference/performance.md and bench/README.md")
 	flags.BoolVar(&o.traffic, "traffic", false, "measure only the recorded traffic; with -publish, rewrite only its tables")
 	quick := flags.Bool("quick", false, "measure only the main operations, with short samples")
 	if err := flags.Parse(args); err != nil {
@@ -162,7 +162,7 @@ func run(args []string, progress io.Writer) error {
 	if !o.publish {
 		return nil
 	}
-	performance := filepath.Join(dir, "..", "docs", "performance.md")
+	performance := filepath.Join(dir, "..", "docs", "reference", "performance.md")
 	if o.traffic {
 		return publishTraffic(performance, res)
 	}

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// headlineTables returns the tables of docs/performance.md.
+// headlineTables returns the tables of docs/reference/performance.md.
 func headlineTables(res results) []*table {
 	return []*table{
 		trafficTable(res),
