@@ -14,7 +14,6 @@ func headlineTables(res results) []*table {
 		liveHeapTable(res),
 		pathTable(res, "consume", consume),
 		produceTable(res),
-		messagesTable(res, bothKmsg...),
 	}
 }
 
@@ -23,6 +22,7 @@ func secondaryTables(res results) []*table {
 	return []*table{
 		pathTable(res, "consume with reuse", consumeReused),
 		pathTable(res, "check", check),
+		messagesTable(res, bothKmsg...),
 		unevenTable(res),
 		allAPIsTable(res, bothKmsg...),
 		fieldsTable(res),
