@@ -19,24 +19,26 @@ func emptyGroupIDs(t testing.TB) []byte {
 	return frame[4:]
 }
 
-// answerWith returns a function that passes a frame to a server whose only handler calls fill.
-func answerWith(fill func(*kafka.StreamsGroupDescribeResponse) error) func([]byte) error {
+// answerWith returns a function that passes a frame to a server with one handler.
+func answerWith(handler func(*kapi.RequestHeader, *kafka.StreamsGroupDescribeRequest, *kafka.StreamsGroupDescribeResponse) error) func([]byte) error {
 	server := &kapi.Server{Log: func(error) {}}
-	kapi.Handle(server, func(_ *kapi.RequestHeader, _ *kafka.StreamsGroupDescribeRequest, resp *kafka.StreamsGroupDescribeResponse) error {
-		return fill(resp)
-	})
+	kapi.Handle(server, handler)
 	return func(frame []byte) error {
 		_, err := server.Answer(frame)
 		return err
 	}
 }
 
-func refuseGroups(*kafka.StreamsGroupDescribeResponse) error {
+func acceptGroups(*kapi.RequestHeader, *kafka.StreamsGroupDescribeRequest, *kafka.StreamsGroupDescribeResponse) error {
+	return nil
+}
+
+func refuseGroups(*kapi.RequestHeader, *kafka.StreamsGroupDescribeRequest, *kafka.StreamsGroupDescribeResponse) error {
 	return kerror.GroupAuthorizationFailed.Err()
 }
 
-// setNewerFields sets two fields that version 0 lacks.
-func setNewerFields(resp *kafka.StreamsGroupDescribeResponse) error {
+// describeStreamsGroups sets two fields that version 0 lacks.
+func describeStreamsGroups(_ *kapi.RequestHeader, _ *kafka.StreamsGroupDescribeRequest, resp *kafka.StreamsGroupDescribeResponse) error {
 	for i := range resp.Groups {
 		resp.Groups[i].AssignorName = kwire.StringOf("sticky")
 		resp.Groups[i].TopologyDescriptionStatus = 1
