@@ -11,11 +11,15 @@ import (
 	"testing"
 )
 
-// A heading that consists of a code span quotes a message. "..." stands for the parts that vary.
-var quotedMessage = regexp.MustCompile("(?m)^### `(.*)`$")
+// A heading that consists of code spans quotes messages. "..." stands for the parts that vary.
+var (
+	quotingHeading = regexp.MustCompile("(?m)^### `.*`$")
+	quotedMessage  = regexp.MustCompile("`([^`]+)`")
+)
 
 func TestTroubleshootingQuotesRealMessages(t *testing.T) {
-	quotes := quotedMessage.FindAllStringSubmatch(readPage(t, findPage(t, "troubleshooting.md")), -1)
+	headings := quotingHeading.FindAllString(readPage(t, findPage(t, "troubleshooting.md")), -1)
+	quotes := quotedMessage.FindAllStringSubmatch(strings.Join(headings, "\n"), -1)
 	if len(quotes) == 0 {
 		t.Fatal("troubleshooting.md quotes no message")
 	}
@@ -37,7 +41,7 @@ func TestTroubleshootingQuotesRealMessages(t *testing.T) {
 func productStrings(t *testing.T) string {
 	t.Helper()
 	var literals strings.Builder
-	for _, dir := range []string{"cmd/kgen", "cmd/kgen-inspect", "cmd/internal", "internal/codegen", "internal/gotool", "internal/model", "kapi", "kerror", "kwire"} {
+	for _, dir := range []string{"cmd/kgen", "cmd/internal", "internal/codegen", "internal/model", "internal/pull", "kapi", "kerror", "kwire"} {
 		err := filepath.WalkDir(filepath.Join(root, dir), func(path string, _ fs.DirEntry, err error) error {
 			if strings.HasSuffix(path, ".go") && !strings.HasSuffix(path, "_test.go") {
 				literals.WriteString(stringLiterals(readPage(t, path)))
