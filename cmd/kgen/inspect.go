@@ -28,7 +28,7 @@ If "kgen init -standalone" has pinned kgen, add it to the nested module, and pas
 	go -C internal/kgen/tool mod tidy
 	go run ./internal/kgen/_run inspect help
 
-To use it outside a module, see docs/setup.md.
+To use it outside a module, see docs/guide/standalone.md.
 `,
 }
 

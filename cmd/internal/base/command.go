@@ -32,7 +32,7 @@ type Command struct {
 
 // A FlagGroup is a list of flags that the help shows under one title.
 type FlagGroup struct {
-	Title string
+	Title string   // if it is empty, the help omits these flags
 	Names []string // the help skips those that the command lacks, so that commands can share groups
 }
 

@@ -11,7 +11,11 @@ import (
 )
 
 // PrintHelp describes the command or topic.
-func (c *Command) PrintHelp(w io.Writer) error {
+func (c *Command) PrintHelp(w io.Writer) error { return c.PrintHelpAfter(w, nil) }
+
+// PrintHelpAfter is like PrintHelp, for a text that already has the help of the earlier commands.
+// It only names the flags that one of those has described in the same words.
+func (c *Command) PrintHelpAfter(w io.Writer, earlier []*Command) error {
 	var b strings.Builder
 	if c.Options != nil {
 		b.WriteString("Usage:\n\n")
@@ -20,19 +24,76 @@ func (c *Command) PrintHelp(w io.Writer) error {
 		}
 		b.WriteString("\n")
 	}
-
 	b.WriteString(c.Long)
-	if c.Options != nil {
-		flags := NewFlagSet(c.Name())
-		c.Options().AddFlags(flags)
-		b.WriteString(describeGroup(flags, ungrouped(flags, c.FlagGroups)))
-		for _, group := range c.FlagGroups {
-			b.WriteString(describeGroup(flags, group))
+
+	groups := c.shownFlags()
+	var references strings.Builder
+	for _, other := range earlier {
+		if names := removeShared(groups, other.shownFlags()); len(names) > 0 {
+			fmt.Fprintf(&references, "\nFlags as in %s:\n\n", other.Name())
+			for _, line := range Wrap(strings.Join(names, ", "), 72) {
+				fmt.Fprintf(&references, "\t%s\n", line)
+			}
 		}
 	}
 
-	_, err := io.WriteString(w, b.String())
+	for _, group := range groups {
+		b.WriteString(group.describe())
+	}
+	_, err := io.WriteString(w, b.String()+references.String())
 	return err
+}
+
+// A shownGroup is a [FlagGroup] with the flags that a command has.
+type shownGroup struct {
+	title string
+	flags []*flag.Flag
+}
+
+// shownFlags returns the flags that the help of c describes, in their order.
+func (c *Command) shownFlags() []shownGroup {
+	if c.Options == nil {
+		return nil
+	}
+	flags := NewFlagSet(c.Name())
+	c.Options().AddFlags(flags)
+
+	var groups []shownGroup
+	for _, group := range slices.Concat([]FlagGroup{ungrouped(flags, c.FlagGroups)}, c.FlagGroups) {
+		if group.Title == "" {
+			continue
+		}
+		shown := shownGroup{title: group.Title}
+		for _, name := range group.Names {
+			if f := flags.Lookup(name); f != nil {
+				shown.flags = append(shown.flags, f)
+			}
+		}
+		groups = append(groups, shown)
+	}
+	return groups
+}
+
+// removeShared removes from groups the flags that have the same description in others, and returns their names.
+func removeShared(groups, others []shownGroup) (names []string) {
+	described := map[string]bool{}
+	for _, group := range others {
+		for _, f := range group.flags {
+			described[describeFlag(f)] = true
+		}
+	}
+
+	for i, group := range groups {
+		groups[i].flags = nil
+		for _, f := range group.flags {
+			if described[describeFlag(f)] {
+				names = append(names, "-"+f.Name)
+			} else {
+				groups[i].flags = append(groups[i].flags, f)
+			}
+		}
+	}
+	return names
 }
 
 // ungrouped returns a group of the flags that are in none of groups.
@@ -47,19 +108,18 @@ func ungrouped(flags *flag.FlagSet, groups []FlagGroup) FlagGroup {
 	return rest
 }
 
-// describeGroup returns the title of a group and its flags, or nothing if flags has none of them.
-func describeGroup(flags *flag.FlagSet, group FlagGroup) string {
-	var b strings.Builder
-	for _, name := range group.Names {
-		if f := flags.Lookup(name); f != nil {
-			b.WriteString(describeFlag(f))
-		}
-	}
-
-	if b.Len() == 0 {
+// describe returns the title of the group and its flags, or nothing if it has no flags.
+func (g shownGroup) describe() string {
+	if len(g.flags) == 0 {
 		return ""
 	}
-	return "\n" + group.Title + ":\n\n" + b.String()
+
+	var b strings.Builder
+	b.WriteString("\n" + g.title + ":\n\n")
+	for _, f := range g.flags {
+		b.WriteString(describeFlag(f))
+	}
+	return b.String()
 }
 
 // describeFlag returns the name, value, description and default of a flag.

@@ -68,8 +68,10 @@ func (t *Tool) PrintOverview(w io.Writer) error {
 "TOOL help COMMAND" describes a command or a topic, and
 "TOOL help all" prints all of the help.
 
-The pages that the help names, such as docs/reference/limits.md, are in kgen's repository:
-https://github.com/kgen-go/kgen
+The pages that the help names, such as docs/tutorial.md, are in kgen's source.
+In a module that requires kgen, this command prints that directory:
+
+	go list -m -f "{{.Dir}}" github.com/kgen-go/kgen
 
 `))
 	b.WriteString(t.Notes)
@@ -79,17 +81,18 @@ https://github.com/kgen-go/kgen
 }
 
 // PrintManual prints the overview, and the help of every command and topic under
-// a heading.
+// a heading. It describes a flag that several commands share only once.
 func (t *Tool) PrintManual(w io.Writer) error {
 	if err := t.PrintOverview(w); err != nil {
 		return err
 	}
 
-	for _, c := range t.Commands() {
+	commands := t.Commands()
+	for i, c := range commands {
 		if _, err := fmt.Fprintf(w, "\n# %s%s\n\n", strings.ToUpper(c.Short[:1]), c.Short[1:]); err != nil {
 			return err
 		}
-		if err := c.PrintHelp(w); err != nil {
+		if err := c.PrintHelpAfter(w, commands[:i]); err != nil {
 			return err
 		}
 	}

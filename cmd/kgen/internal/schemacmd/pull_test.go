@@ -28,7 +28,8 @@ func TestFewDifferentCopiesAreNamed(t *testing.T) {
 func TestOneWarningNamesAWidenedFile(t *testing.T) {
 	warning := func(others string) string {
 		return "kgen: warning: the permissions of " + filepath.Join("up", "A.json") + others +
-			" are now wider, because the file system refuses chmod\n"
+			" are now wider, because the file system refuses chmod; " +
+			"the pull is not affected, but to keep others out, restrict the mount or move the directory\n"
 	}
 	for name, tt := range map[string]struct{ widened, want string }{
 		"none":    {"", ""},

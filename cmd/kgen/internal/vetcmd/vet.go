@@ -20,43 +20,51 @@ var VetCommand = base.Command{
 	Usage: "vet [flags] [PACKAGES]",
 	Short: "report likely bugs in code that uses generated packages",
 	Long: `Vet reports Go code that compiles but is likely to send the wrong message or fail
-at run time. Its rules use these terms:
+at run time. It follows values only through the packages that it loads, so run it on
+all of them:
 
-  - A known version is a protocol version that your code passes to a method such as
-    Encode, either as a constant or as the message's Info().HighestStable().
-  - kwire.Add appends an element to a slice and returns a pointer to the element. That
-    pointer is outdated once the slice grows again.
-  - Err is the method that converts a Kafka error code, a kerror.Code, to an error. Use
-    errors.Is to compare its result, because == compares only the pointers.
+	kgen vet ./...
 
 The rules are:
 
 ` + describeRules() + `
-The unset rule reports a field that you must set, because its default does not work with
-the receiver: the broker or client that gets the message. See docs/reference/defaults.md for a list.
-
-See docs/guide/vet.md for an example of each rule, and for the bugs that vet can miss.
-
-Packages are named as for go vet, and default to the current directory. A directory
-pattern may point into another module. Vet skips generated files and selects the
-others as go build does, so use GOOS and GOFLAGS=-tags=LIST to check other
-configurations. Workspaces, vendoring and cgo are supported. At the root of a
-workspace that is not itself a module, ./... covers all its modules.
-
-	kgen vet ./...
-	kgen vet -fix ./...
+A known version is one that your code passes to a method such as Encode, either as a
+constant or as the message's Info().HighestStable(). See docs/guide/vet.md for an example
+of each rule and for the bugs that vet can miss, and docs/reference/defaults.md for the
+defaults that unset reports.
 
 To silence a diagnostic, name its rule and a reason in a comment at the end of the
 line or on the line above. Separate several rules with commas.
 
 	// kgen:allow version the peer must reject this
 
-The -fix flag edits your source files. Review the diff, because a fix can change
-what you send. Diagnostics that have no safe fix remain.
+The exit code is 1 if any diagnostics remain. It is 2 if the packages cannot be loaded
+or do not type-check, as when go generate has not run yet.
 
-The exit code is 1 if any diagnostics remain, and 2 if the packages cannot be loaded
-or do not type-check. That happens if go generate has not run yet, or if the code
-uses language features that are newer than the Go that built kgen.
+Packages are named as for go vet, and default to the current directory. At the root of a
+workspace that is not itself a module, ./... covers all its modules. Vet skips generated
+files and selects the others as go build does, so use GOOS and GOFLAGS=-tags=LIST to
+check other configurations.
+
+Fixes:
+
+The -fix flag edits your source files. Review the diff, because a fix can change what you
+send, and because a Get method returns defaults for a nil receiver instead of panicking.
+Diagnostics that have no safe fix remain, such as these:
+
+  - A literal of a response omits a node ID, such as ControllerId. Vet cannot know
+    whether you mean node 0, or the default of -1, which means no node.
+  - One use of a tagged struct cannot call the Get method, as when it writes through the
+    pointer. Vet then leaves the other uses unchanged too. Fix that one, and run -fix again.
+
+Dropped values:
+
+If a version lacks a field that is ignorable, or the package has -omit-absent, Encode drops
+the value without an error. The absent rule reports that only in two cases, in which the
+message is useless without the value:
+
+  - You set a topic's name but not its ID, and the version has only the ID, as Produce 13 does.
+  - You set Offset but not OldStyleOffsets in version 0 of a ListOffsets response.
 `,
 	Options: func() base.Options { return &options{} },
 }
