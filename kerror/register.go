@@ -9,7 +9,10 @@ import "sync"
 //
 // [Code.String] and [Lookup] then use the name throughout the process, and so
 // do errors and logs. Register changes nothing else: it does not make the code
-// retriable, or add it to [Codes].
+// retriable, or add it to [Codes]. A response carries only the number, so other
+// programs, such as kgen-inspect, do not learn the name.
+//
+// Number your own codes from 10000, to stay clear of those that Kafka will add.
 //
 // The codes of Kafka 4.4, from -1 to 136, keep their names, and Lookup keeps
 // returning those codes for those names. In any other conflict, the latest call
