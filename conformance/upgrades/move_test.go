@@ -12,8 +12,8 @@ import (
 	_ "github.com/kgen-go/kgen/internal/testing/offline"
 )
 
-// TestMoveToNewRelease follows docs/release.md from Kafka 3.9.1 to 4.4.0, for the whole
-// protocol. Wherever the command is, the result must equal a fresh generation.
+// TestMoveToNewRelease follows docs/guide/upstream.md from Kafka 3.9.1 to 4.4.0, for the
+// whole protocol. Wherever the command is, the result must equal a fresh generation.
 func TestMoveToNewRelease(t *testing.T) {
 	const oldJar, newJar = "kafka-clients-3.9.1.jar", "kafka-clients-4.4.0.jar"
 	bin := filepath.Dir(kgencmd.Build(t))
