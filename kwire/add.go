@@ -23,7 +23,7 @@ func Add[S ~[]E, E any](list *S) *E {
 	var zero E
 	*list = append(*list, zero)
 	added := &(*list)[len(*list)-1]
-	// Code from early releases has the method only if a default is not zero.
+	// An element that is not a generated struct may lack the method.
 	if s, ok := any(added).(interface{ SetDefaults() }); ok {
 		s.SetDefaults()
 	}

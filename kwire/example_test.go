@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"log"
+	"net"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kwire"
@@ -89,6 +90,16 @@ func ExampleReadFrame() {
 	// ListGroups v2 in 12 bytes
 }
 
+// Printing a NullString adds quotes, which distinguish a string from null.
+func ExampleNullString() {
+	rack, none := kwire.StringOf("east"), kwire.NullString{}
+	fmt.Println(rack.Value, rack.Valid, none.Or("unknown"))
+	fmt.Println(rack, none)
+	// Output:
+	// east true unknown
+	// "east" null
+}
+
 // Hand-written codecs usually represent a nullable string as a pointer.
 func ExampleStringFromPtr() {
 	rack := "eu-1"
@@ -132,4 +143,52 @@ func ExampleDecodeVersioned() {
 	version, err := kwire.DecodeVersioned(metadata, &subscription)
 	fmt.Println(version, subscription.Topics, err)
 	// Output: 0 [orders] <nil>
+}
+
+// A loop that is done with each message before the next can decode them all into the same memory.
+func ExampleArena() {
+	bodies := [][]byte{{0, 0, 0, 1, 0, 1, 'a'}, {0, 0, 0, 1, 0, 1, 'b'}, {0, 0, 0, 1, 0, 1, 'c'}}
+	const version = 0
+
+	var arena kwire.Arena // one for each goroutine
+	var req kafka.DeleteGroupsRequest
+	var groups []string
+	for _, body := range bodies {
+		arena.Reset() // takes back the slices of the previous request
+		if err := req.DecodeIn(&arena, body, version, 0); err != nil {
+			log.Fatal(err)
+		}
+		groups = append(groups, req.GroupsNames...) // strings stay valid
+	}
+	fmt.Println(groups)
+	// Output: [a b c]
+}
+
+// A TCP connection sends net.Buffers with writev, so large fields are never copied.
+func ExampleVector() {
+	req := &kafka.SaslAuthenticateRequest{AuthBytes: make([]byte, 512)}
+	conn := new(bytes.Buffer) // instead of a connection
+	const correlationID, version = 1, 2
+
+	var vector kwire.Vector // reuse it for later requests
+	parts, err := kafka.RequestBuffers(&vector, correlationID, "my-client", req, version)
+	if err != nil {
+		log.Fatal(err)
+	}
+	buffers := net.Buffers(parts)
+	_, err = buffers.WriteTo(conn)
+	fmt.Println(vector.Len(), "bytes not copied", err)
+	// Output: 512 bytes not copied <nil>
+}
+
+// The input ends after the first of five bytes in a group's name.
+func ExampleError() {
+	var req kafka.DeleteGroupsRequest
+	err := req.Decode([]byte{0, 0, 0, 1, 0, 5, 'a'}, 0)
+
+	var wireErr *kwire.Error
+	if errors.As(err, &wireErr) {
+		fmt.Println(wireErr.Path, errors.Is(err, kwire.ErrShortBuffer))
+	}
+	// Output: GroupsNames[0] true
 }

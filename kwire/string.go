@@ -40,7 +40,8 @@ func (s NullString) Or(other string) string {
 	return other
 }
 
-// String returns the string in quotes, or null without quotes.
+// String returns the string in quotes, or null without quotes. To put the string
+// into other text, such as a name, use Value instead.
 func (s NullString) String() string {
 	if s.Valid {
 		return strconv.Quote(s.Value)

@@ -3,9 +3,13 @@ package kwire
 import "github.com/kgen-go/kgen/kwire/internal/vector"
 
 // A Vector is scratch space for encoding messages without copying their large bytes
-// fields; see [FrameBuffers]. Reuse it to avoid allocations. Each use invalidates the
-// buffers that the previous use returned. The zero value is ready to use. A Vector is
-// not safe for concurrent use.
+// fields. Pass it to the method EncodeBuffers of a message, to RequestBuffers or
+// ResponseBuffers of its package, or to [FrameBuffers]. They return a list of buffers
+// that references each untagged bytes or records field of 512 bytes or more, so do not
+// change those fields until you have written the list.
+//
+// Reuse a Vector to avoid allocations. Each use invalidates the buffers that the previous
+// use returned. The zero value is ready to use. A Vector is not safe for concurrent use.
 type Vector struct {
 	state vector.State
 }

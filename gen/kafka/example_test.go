@@ -122,3 +122,54 @@ func ExampleNewRequest() {
 	// FetchRequest 4 18
 	// header version 2
 }
+
+// A struct literal leaves fields at zero instead of their defaults. A version that lacks such a
+// field cannot encode it.
+func Example_structLiteral() {
+	resp := kafka.NewMetadataResponse()
+	resp.Topics = []kafka.MetadataResponseTopic{{Name: kwire.StringOf("orders")}} // wrong
+	_, err := resp.Encode(nil, 7)
+	fmt.Println(err)
+
+	resp.Topics = nil
+	kwire.Add(&resp.Topics).Name = kwire.StringOf("orders")
+	_, err = resp.Encode(nil, 7)
+	fmt.Println(err)
+	// Output:
+	// MetadataResponse v7: Topics[0].TopicAuthorizedOperations: field is not in this version, but is set to a non-default value: it must be -2147483648, which New functions and kwire.Add set
+	// <nil>
+}
+
+// To get all offsets of a group, send null instead of a list of topics.
+func ExampleOffsetFetchRequest() {
+	req := kafka.NewOffsetFetchRequest()
+	group := kwire.Add(&req.Groups)
+	group.GroupId = "billing"
+	group.Topics = nil // all topics; the default, an empty list, means none
+
+	// After the group's ID comes the length of Topics: 00 for null, where an empty list has 01.
+	body, err := req.Encode(nil, 8)
+	fmt.Printf("% x %v\n", body, err)
+	// Output: 02 08 62 69 6c 6c 69 6e 67 00 00 00 00 <nil>
+}
+
+// If the broker sent no leader, the field is nil, and its getter returns the defaults.
+func ExampleFetchResponsePartitionData_GetCurrentLeader() {
+	partition := kafka.NewFetchResponsePartitionData()
+	fmt.Println(partition.CurrentLeader == nil, partition.GetCurrentLeader().LeaderId)
+	// Output: true -1
+}
+
+func ExampleMetadataResponse_FindBroker() {
+	resp := kafka.NewMetadataResponse()
+	resp.Brokers = []kafka.MetadataResponseBroker{
+		{NodeId: 1, Host: "a", Port: 9092},
+		{NodeId: 2, Host: "b", Port: 9092},
+	}
+	resp.ControllerId = 2
+
+	if broker := resp.FindBroker(resp.ControllerId); broker != nil {
+		fmt.Println(broker.Host, broker.Port)
+	}
+	// Output: b 9092
+}
