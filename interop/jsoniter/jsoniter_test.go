@@ -92,7 +92,7 @@ func checkRoundTrips(m kwire.Message) error {
 
 var tagsType = reflect.TypeFor[kwire.Tags]()
 
-// hasOnlyUnknownTags reports whether json-iterator needs a pointer to the struct, as docs/guide/json.md says.
+// hasOnlyUnknownTags reports whether json-iterator needs a pointer to the struct, as examples/json/README.md says.
 func hasOnlyUnknownTags(t reflect.Type) bool {
 	return t.NumField() == 1 && t.Field(0).Type == tagsType
 }
