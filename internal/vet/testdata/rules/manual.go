@@ -16,8 +16,8 @@ func manualDefault(topic *kafka.ListOffsetsRequestTopic) {
 }
 
 func manualUnset() {
-	req := kafka.NewListOffsetsRequest() // want ReplicaId is never set
-	req.IsolationLevel = 1
+	req := kafka.NewInitProducerIdRequest() // want TransactionalId is never set
+	req.Encode(nil, 4)
 }
 
 func manualNil(partition *kafka.FetchResponsePartitionData) {
