@@ -1,4 +1,4 @@
-// This test belongs next to the file heartbeat.go of docs/replacing.md.
+// This test belongs next to the file heartbeat.go of docs/guide/standalone.md.
 
 package app
 

@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -33,8 +34,21 @@ func TestConvertToStandalone(t *testing.T) {
 
 	r.run(createLauncher)
 	r.run(`sed s,github.com/kgen-go/kgen,example.com/app/internal/kgen, app.go >edited && mv edited app.go`)
-	r.check(os.WriteFile(filepath.Join(r.module, "wire", "doc.go"),
-		[]byte("package wire\n\n"+blockWith(t, r.page, "_run -standalone")), 0o644))
+	directive := blockWith(t, r.page, "_run -standalone")
+	writeDoc := func(directive string) {
+		r.check(os.WriteFile(filepath.Join(r.module, "wire", "doc.go"), []byte("package wire\n\n"+directive), 0o644))
+	}
+
+	// Without -copy, the libraries are missing.
+	writeDoc(regexp.MustCompile(` -copy \S+`).ReplaceAllString(directive, ""))
+	r.run("export GOPROXY=off\ngo generate ./...\ngo build ./... || true")
+	for _, library := range []string{"internal/kgen/kwire/records", "internal/kgen/kreflect"} {
+		if !strings.Contains(r.stderr, "example.com/app/"+library) {
+			t.Errorf("without -copy, go build does not miss %s:\n%s", library, r.stderr)
+		}
+	}
+
+	writeDoc(directive)
 	r.run("export GOPROXY=off\n" + blockWith(t, r.page, "-droptool"))
 
 	r.run("go vet ./...\n" + launcher + " -check ./...\ncat go.mod")
