@@ -43,6 +43,18 @@ func describeConfigs(value, isSensitive string) []string {
 	}
 }
 
+const noTags = "00"
+
+// unknownTag returns a list of one tagged field, whose number is in none of Kafka's schemas.
+func unknownTag(content string) string {
+	return "01" + "63" + fmt.Sprintf("%02x", len(content)) + inHex(content)
+}
+
+// heartbeatWithTags returns a request of version 4. None of its own fields is secret.
+func heartbeatWithTags(inHeader, inBody string) string {
+	return request(12, 4, inHeader+compact("g")+"00000001"+compact("m")+"00"+inBody)
+}
+
 // produceMetadata returns a Produce request with a ConfigRecord for the metadata log.
 func produceMetadata(t *testing.T) string {
 	t.Helper()
@@ -94,6 +106,8 @@ func TestCapturesHideSecretsUnlessAsked(t *testing.T) {
 		"marked_config":  describeConfigs(password, "01"),
 		"envelope":       {request(58, 0, "00"+compact(string(forwarded))+"00"+compact("host")+"00")},
 		"metadata_log":   {produceMetadata(t)},
+		"body_tag":       {heartbeatWithTags(noTags, unknownTag(password))},
+		"header_tag":     {heartbeatWithTags(unknownTag(password), noTags)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			path, frames := captureOfCall(t, call)
@@ -186,6 +200,7 @@ func TestHarmlessCallsStayWhole(t *testing.T) {
 		"known_config":    {alterConfigs("retention.ms", "1000")},
 		"unmarked_config": describeConfigs("1000", "00"),
 		"empty_secret":    {request(36, 1, sized(""))},
+		"empty_tag":       {heartbeatWithTags(noTags, unknownTag(""))},
 	} {
 		t.Run(name, func(t *testing.T) {
 			path, frames := captureOfCall(t, call)

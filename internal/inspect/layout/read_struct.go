@@ -124,9 +124,9 @@ func (r *reader) tag(t *model.Struct, s *value.Struct, previous int64, content C
 			node.Name, node.Value = fmt.Sprintf("tag %d", number), "unknown"
 		}
 		r.hasUnknownTags = true
-		data := r.unknownTag(size)
+		tag := r.unknownTag(uint32(number), size)
 		if s != nil {
-			s.Unknown = append(s.Unknown, value.Tag{Number: uint32(number), Data: data})
+			s.Unknown = append(s.Unknown, tag)
 		}
 	case !t.Fields[i].Tagged.Contains(r.version):
 		r.fail(start,
@@ -164,15 +164,21 @@ func (r *reader) knownTag(f *model.Field, size int, content Category) any {
 	return v
 }
 
-func (r *reader) unknownTag(size int) []byte {
+// unknownTag reads the data of a tagged field that the schema lacks. Without a name, nothing says
+// that the field is harmless, so it counts as a secret.
+func (r *reader) unknownTag(number uint32, size int) value.Tag {
 	n := r.begin("data", "bytes", "not in this schema")
 	defer r.end(n)
 	data := r.take(size)
+
+	if r.opts.HideSecrets && len(data) > 0 {
+		r.hide([]suspect{{node: n}})
+		return value.Tag{Number: number, IsRedacted: true}
+	}
 	if n != nil {
 		n.Value = r.hexText(data)
 	}
-	r.noteIfMisread(suspect{node: n}, data)
-	return data
+	return value.Tag{Number: number, Data: data}
 }
 
 // elements calls read for each index of an array. The tree shows only the first

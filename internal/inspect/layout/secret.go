@@ -17,6 +17,7 @@ import (
 // Whether the value of a configuration is secret depends on fields that may follow it,
 // so the reader collects suspects, and decides at the end of each struct.
 // In a malformed message, a wrong length can move a secret into any field, so all strings and bytes are hidden.
+// Unknown tagged fields are always hidden; see unknownTag.
 
 // A suspect is a value that is hidden if it turns out to be secret.
 type suspect struct {

@@ -79,7 +79,11 @@ func (w *jsonWriter) structure(s *Struct) error {
 func (w *jsonWriter) tags(list []Tag) {
 	for i, tag := range list {
 		w.separate(i)
-		w.dst = fmt.Appendf(w.dst, `{"tag":%d,"data":"%s"}`, tag.Number, base64.StdEncoding.EncodeToString(tag.Data))
+		data := `"` + base64.StdEncoding.EncodeToString(tag.Data) + `"`
+		if tag.IsRedacted {
+			data = redactedJSON
+		}
+		w.dst = fmt.Appendf(w.dst, `{"tag":%d,"data":%s}`, tag.Number, data)
 	}
 	w.dst = append(w.dst, ']')
 }
@@ -112,7 +116,7 @@ func (w *jsonWriter) value(v any) error {
 		w.dst = base64.StdEncoding.AppendEncode(w.dst, v)
 		w.dst = append(w.dst, '"')
 	case Redacted:
-		w.dst = append(w.dst, `{"`+redactedKey+`":true}`...)
+		w.dst = append(w.dst, redactedJSON...)
 	case *Struct:
 		return w.structure(v)
 	case []any:
