@@ -238,3 +238,16 @@ func TestCallListHidesSecrets(t *testing.T) {
 		}
 	}
 }
+
+func TestCallListWarnsOnlyOfDeferredMessages(t *testing.T) {
+	for size, want := range map[int]bool{smallSize: false, largeSize: true} {
+		a, err := markup.ExplainCapture(catalog(), captureOfCalls(t, []sizes{{smallSize, size}}), noLimit, noLimit)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		if got := strings.Contains(a.HTML, "close the calls"); got != want {
+			t.Errorf("with a response of %d bytes, the list has the note: %t, want %t", size, got, want)
+		}
+	}
+}
