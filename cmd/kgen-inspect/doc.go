@@ -24,6 +24,7 @@
 //
 // Topics:
 //
+//	inputs      the notations, captures and messages that decode reads
 //	schemas     schema sources, overlays and accepted errors
 //
 // "kgen-inspect help COMMAND" describes a command or a topic, and
@@ -104,56 +105,64 @@
 //
 //	kgen-inspect decode [flags] [FILE]
 //
-// Decode reads messages from FILE or standard input and prints the name, type,
-// value, offset and length of every field. The input may be raw bytes, hex, base64,
-// a hex dump, or a byte array or string literal from most languages. Ambiguous text
-// is rejected. However, hex digits that do not mix uppercase and lowercase, such as
-// AAAAAAAA, are read as hex unless you pass -in base64. For malformed input, the output
-// shows where decoding failed and why.
-//
-//	kgen-inspect decode request.bin
-//	pbpaste | kgen-inspect decode -message OffsetCommitValue
+// Decode reads messages from FILE or standard input and prints the name, type, value,
+// offset and length of every field. For malformed input, it shows where decoding failed
+// and why. It detects the notation, such as hex, base64 or a hex dump; see
+// "kgen-inspect help inputs".
 //
 // A request frame needs no flags, because its header gives the API and the version. A
-// response needs none either if its request comes before it in the input.
+// response needs none either if its request comes before it in the input. For anything
+// else, use -message and -version. Decode then expects only the body of the message,
+// unless you add -frame or -header.
 //
-// Some messages are stored after a two-byte prefix that gives their version or type.
-// These are the subscriptions and assignments of consumers, and the keys and values in
-// topics such as __consumer_offsets. For them, pass only -message, and decode reads the
-// prefix.
-//
-// A KRaft metadata record may start with a prefix that gives its version, and so may any
-// message whose schema has "type": "data". Decode assumes that the prefix is there if
-// that is the only way to decode the input. If the input is valid both with and without
-// a prefix, decode reports the ambiguity and tells you how to resolve it.
-//
-// For anything else, use -message and -version. Decode then expects only the body of the
-// message, unless you add -frame or -header:
-//
+//	kgen-inspect decode request.bin
 //	kgen-inspect decode -message FetchResponse -version 12 -frame fetch.hex
 //
-// Decode also recognizes packet captures and the files in a broker's data directory,
-// such as log segments, indexes, snapshots and checkpoints. It lists the calls (requests
-// and their responses) in a capture, and the batches and records in a segment. Records
-// of Kafka's internal topics are decoded too; the topic comes from the directory name or
-// from -topic.
+// Some messages are stored after a prefix that gives their version or type. These are the
+// subscriptions and assignments of consumers, and the keys and values in topics such as
+// __consumer_offsets. For them, pass only -message, and decode reads the prefix. Add
+// -version only if the bytes have no prefix.
 //
-//	kgen-inspect decode kafka.pcapng
-//	kgen-inspect decode kafka.pcapng -summary -format html >kafka.html
-//	kgen-inspect decode /var/lib/kafka/__consumer_offsets-12/00000000000000000000.log
+//	pbpaste | kgen-inspect decode -message OffsetCommitValue
 //
-// With -format json, decode prints messages in Kafka's JSON format, extended with
-// unknown tagged fields and record data. "kgen-inspect encode" converts that output back to
-// the original bytes. A broker's files print only as text, except with -summary.
+// With -format json, decode prints messages in Kafka's JSON format, extended with unknown
+// tagged fields and record data. Error codes are then numbers, without their names.
+// "kgen-inspect encode" converts that output back to the original bytes.
+//
+// In a sequence of frames, decode can mistake a malformed request for the response to an
+// earlier one. If that happens, decode the request alone.
+//
+// Packet captures:
+//
+// Decode prints a line for each call in a capture, which is a request and its response.
+// The line of a failed call ends with its error codes. Name a large capture with -pcap,
+// which streams the file instead of loading it into memory.
+//
+//	kgen-inspect decode -pcap kafka.pcapng -v
+//	kgen-inspect decode -pcap kafka.pcapng -summary -format html >kafka.html
 //
 // In a capture, decode hides passwords, tokens and secret configs, unless you pass
-// -show-secrets. JSON has {"redacted":true} in their place, which encode rejects. Any other
-// input is printed whole.
+// -show-secrets. It also hides bytes that may contain those: unknown tagged fields, the raw
+// form of forwarded requests and of the metadata log, and all strings and bytes of a
+// malformed message that has secret fields. JSON has {"redacted":true} in their place, which
+// encode rejects. Any other input is printed whole.
 //
-// The exit code is 1 if any data is malformed, missing or skipped. With -format json, it
-// is also 1 for a valid message that "kgen-inspect encode" would write with other bytes, such as
-// one that sends a tagged field with its default. It is 2 if decode does not recognize the
-// input, or cannot tell its message or version.
+// Files of a broker:
+//
+// Decode reads log segments, indexes, snapshots and checkpoints, and prints them only as
+// text, except with -summary. It also decodes the records of Kafka's internal topics; the
+// topic comes from the directory name or from -topic.
+//
+//	kgen-inspect decode -log __consumer_offsets-12/00000000000000000000.log
+//
+// To decode the records that a fork has added, put their schemas in one directory with
+// Kafka's schemas for that topic, and pass -schemas DIR,embedded:kafka. The second set
+// decodes the markers of transactions.
+//
+// The exit code is 1 if any data is malformed, missing or skipped. With -format json, it is
+// also 1 for a valid message that encode would write with other bytes, such as one that
+// sends a tagged field with its default. It is 2 if decode does not recognize the input,
+// or cannot tell its message or version.
 //
 // Flags:
 //
@@ -191,8 +200,8 @@
 //	    source in the comma-separated LIST; may be repeated (default: all
 //	    built-in sets)
 //	-show-secrets
-//	    print the passwords, tokens and secret configs in captured calls,
-//	    instead of hiding them
+//	    print the passwords, tokens, secret configs and unknown tagged
+//	    fields in captured calls, instead of hiding them
 //	-summary
 //	    summarize a capture or log segment: calls and latencies by API and
 //	    version, errors by code, and batches by codec
@@ -212,16 +221,18 @@
 //
 //	kgen-inspect encode [flags] [FILE]
 //
-// Encode reads JSON from FILE or standard input and prints the encoded messages.
-// By default the input is the output of "kgen-inspect decode -format json". If that output
-// describes a packet capture, encode prints each request and its response.
-//
-// With -message, the input is one message body in Kafka's JSON format: field names
-// start with a lowercase letter, bytes and records are base64, and UUIDs are URL-safe
-// base64. Every untagged field of the version is required. To use -message with a
-// version that Kafka 4 dropped, add -history.
+// Encode reads JSON from FILE or standard input and prints the encoded messages. By default
+// the input is the output of "kgen-inspect decode -format json", for a message or a capture.
+// Its key "parts" says what precedes the body: nothing (body), a header (header), a size
+// and a header (frame), or a prefix (prefix).
 //
 //	kgen-inspect decode request.bin -format json | kgen-inspect encode -format raw >again.bin
+//
+// With -message, the input is one message body in Kafka's JSON format: field names start
+// with a lowercase letter, bytes and records are base64, and UUIDs are URL-safe base64.
+// Every untagged field of the version is required. To use -message with a version that
+// Kafka 4 dropped, add -history.
+//
 //	kgen-inspect encode -message HeartbeatRequest -version 4 -frame heartbeat.json
 //
 // Flags:
@@ -259,23 +270,28 @@
 //	kgen-inspect tap -to ADDRESS [flags]
 //
 // Tap is a proxy that prints each request and its response, which together are a call.
-// It uses the format of "kgen-inspect decode -pcap".
-//
-// Tap opens a port for every broker and rewrites the broker addresses in responses, so
-// that clients reach the whole cluster through it. Everything else is forwarded
-// unchanged. If tap cannot rewrite addresses, as in TLS connections and malformed
-// responses, it warns that clients may bypass it.
-//
-// Printing never blocks forwarding. If the output falls too far behind, tap skips
-// calls and reports the number of bytes skipped; see docs/reference/limits.md.
-//
-// The output hides passwords, tokens and secret configs, unless you pass -show-secrets.
-// The capture that -write records has the exact bytes, secrets included, so only its
-// owner can read it. On Windows, it has the permissions of its directory.
+// Point it at a plaintext listener of any broker, and point your client at tap. The output
+// is that of "kgen-inspect decode -pcap", so it hides secrets unless you pass -show-secrets.
 //
 //	kgen-inspect tap -listen :19092 -to broker:9092
 //	kgen-inspect tap -to localhost:9092 -only Fetch,Produce -v
 //	kgen-inspect tap -to localhost:9092 -write session.pcapng
+//
+// Tap opens a port for every broker and rewrites the broker addresses in responses, so
+// that clients reach the whole cluster through it. Everything else is forwarded unchanged.
+// Do not make a broker advertise tap's address, or tap forwards to itself, prints calls
+// several times, and keeps opening ports.
+//
+// If tap may have left a broker's address in a response, it warns that clients may bypass
+// it. The causes include TLS, a malformed response, a duplicate correlation ID, and a
+// version that needs newer -schemas.
+//
+// The -write flag replaces an existing file, but only once tap is listening. The capture
+// has the exact bytes, secrets included, so only its owner can read it. On Windows, it has
+// the permissions of its directory.
+//
+// Printing never blocks forwarding. If the output falls too far behind, tap skips calls and
+// reports the number of bytes skipped; see docs/reference/limits.md.
 //
 // Flags:
 //
@@ -304,8 +320,8 @@
 //	    source in the comma-separated LIST; may be repeated (default: all
 //	    built-in sets)
 //	-show-secrets
-//	    print the passwords, tokens and secret configs in captured calls,
-//	    instead of hiding them
+//	    print the passwords, tokens, secret configs and unknown tagged
+//	    fields in captured calls, instead of hiding them
 //	-to ADDRESS
 //	    forward to the broker at ADDRESS
 //	-v
@@ -323,15 +339,19 @@
 // message. A page shows the byte layout of every version, the fields, the version
 // history and the schema. The site works from a web server or straight from disk.
 //
-// Docs replaces only the files of an earlier site, and removes those that the new site
-// lacks. If any other file in DIR has the name of one of its files, it changes nothing.
+//	kgen-inspect docs -out site
+//	kgen-inspect docs -out site -decoder
+//	kgen-inspect docs -out site -schemas kafka-clients-4.4.0.jar
 //
 // The -decoder flag adds a page that runs "kgen-inspect decode" in the browser with the
 // built-in schemas. Its input never leaves the user's machine.
 //
-//	kgen-inspect docs -out site
-//	kgen-inspect docs -out site -decoder
-//	kgen-inspect docs -out site -schemas kafka-clients-4.4.0.jar
+// Docs replaces only the files of an earlier site, and removes those that the new site
+// lacks. To keep a page, copy it under another name. If any other file in DIR has the name
+// of one of the site's files, docs fails and changes nothing.
+//
+// If an API and another message have the same name, such as Job, the API's page is
+// Job-api.html.
 //
 // Flags:
 //
@@ -392,6 +412,58 @@
 //
 // Version prints kgen's module path, its version, and the version of Go that built
 // this tool. "kgen-inspect -version" does the same.
+//
+// # The notations, captures and messages that decode reads
+//
+// Decode detects these notations:
+//
+//	raw bytes, hex, base64   00000013, 00:00:00:13, AAAAEw==
+//	hex dumps                hexdump -C, od -tx1, xxd, Netty, PowerShell, and Wireshark,
+//	                         including Follow TCP Stream; also if copied from a web page
+//	source code and logs     [0, 10, -1], b"\x00\x05", var b = []byte{0, 5, 't'}
+//	one TCP packet           from tcpdump -x or Wireshark, starting at the IP, Ethernet,
+//	                         loopback or Linux "any" header
+//
+// If decode rejects the text as ambiguous, choose a notation with -in. Hex digits that do
+// not mix uppercase and lowercase, such as AAAAAAAA, are read as hex unless you pass
+// -in base64.
+//
+// Decode recognizes a record batch outside a message only as raw bytes, so convert it first
+// with "xxd -r -p" or "base64 -d". It accepts the zeros that end a preallocated segment.
+//
+// Messages:
+//
+// The built-in schemas include the versions that Kafka 4 dropped. They lack the four APIs
+// that only ZooKeeper clusters used: LeaderAndIsr, StopReplica, UpdateMetadata and
+// ControlledShutdown. To decode those, pass older schemas with -schemas.
+//
+// A KRaft metadata record may start with a prefix that gives its version, and so may any
+// message whose schema has "type": "data". Decode assumes that the prefix is there if that
+// is the only way to decode the input. If both ways work, it tells you how to choose.
+//
+// Packet captures:
+//
+// Decode handles reordered packets, reused ports and raw SASL tokens, and resumes after
+// missing packets. It reads these formats, and skips and counts other packets:
+//
+//	file            pcap, including older variants, and pcapng 1.0 and 1.2, optionally
+//	                compressed with gzip, Zstandard or LZ4
+//	link            Ethernet, raw IP, BSD loopback, Linux "any" (SLL, SLL2), NFLOG,
+//	                pflog, OpenBSD enc, macOS PKTAP, PPP, Cisco HDLC, FDDI, and
+//	                unencrypted 802.11, also with radiotap or Prism
+//	encapsulation   VLAN and QinQ, LLC/SNAP, MPLS, PPPoE
+//	network         IPv4 and IPv6, including fragments, extension headers and AH
+//	IP tunnels      IP in IP, MPLS in IP, EtherIP, GRE, PPTP, ERSPAN I, II and III
+//	UDP tunnels     VXLAN (ports 4789 and 8472), Geneve (6081), GTP-U (2152), GUE (666
+//	                and 6080)
+//
+// Convert other file formats with Wireshark's editcap, and Windows traces with
+// "pktmon etl2pcap".
+//
+// If a capture has only the start of a response, -summary counts each error code in that
+// part once. In JSON, the summary counts such a call as unanswered, and omits its codes.
+//
+// For the largest inputs that decode reads, see docs/reference/limits.md.
 //
 // # Schema sources, overlays and accepted errors
 //

@@ -37,7 +37,7 @@ var tool = &cli.Tool{
 		},
 	}},
 	Version: &versionCommand,
-	Topics:  []*base.Command{&load.SchemasTopic},
+	Topics:  []*base.Command{&inspectcmd.InputsTopic, &load.SchemasTopic},
 }
 
 const intro = `Kgen-inspect explains the bytes of Apache Kafka's protocol, field by field: in hex

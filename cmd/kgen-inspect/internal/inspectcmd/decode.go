@@ -15,56 +15,64 @@ import (
 var DecodeCommand = base.Command{
 	Usage: "decode [flags] [FILE]",
 	Short: "explain encoded messages, captures and log files",
-	Long: `Decode reads messages from FILE or standard input and prints the name, type,
-value, offset and length of every field. The input may be raw bytes, hex, base64,
-a hex dump, or a byte array or string literal from most languages. Ambiguous text
-is rejected. However, hex digits that do not mix uppercase and lowercase, such as
-AAAAAAAA, are read as hex unless you pass -in base64. For malformed input, the output
-shows where decoding failed and why.
-
-	kgen-inspect decode request.bin
-	pbpaste | kgen-inspect decode -message OffsetCommitValue
+	Long: `Decode reads messages from FILE or standard input and prints the name, type, value,
+offset and length of every field. For malformed input, it shows where decoding failed
+and why. It detects the notation, such as hex, base64 or a hex dump; see
+"kgen-inspect help inputs".
 
 A request frame needs no flags, because its header gives the API and the version. A
-response needs none either if its request comes before it in the input.
+response needs none either if its request comes before it in the input. For anything
+else, use -message and -version. Decode then expects only the body of the message,
+unless you add -frame or -header.
 
-Some messages are stored after a two-byte prefix that gives their version or type.
-These are the subscriptions and assignments of consumers, and the keys and values in
-topics such as __consumer_offsets. For them, pass only -message, and decode reads the
-prefix.
-
-A KRaft metadata record may start with a prefix that gives its version, and so may any
-message whose schema has "type": "data". Decode assumes that the prefix is there if
-that is the only way to decode the input. If the input is valid both with and without
-a prefix, decode reports the ambiguity and tells you how to resolve it.
-
-For anything else, use -message and -version. Decode then expects only the body of the
-message, unless you add -frame or -header:
-
+	kgen-inspect decode request.bin
 	kgen-inspect decode -message FetchResponse -version 12 -frame fetch.hex
 
-Decode also recognizes packet captures and the files in a broker's data directory,
-such as log segments, indexes, snapshots and checkpoints. It lists the calls (requests
-and their responses) in a capture, and the batches and records in a segment. Records
-of Kafka's internal topics are decoded too; the topic comes from the directory name or
-from -topic.
+Some messages are stored after a prefix that gives their version or type. These are the
+subscriptions and assignments of consumers, and the keys and values in topics such as
+__consumer_offsets. For them, pass only -message, and decode reads the prefix. Add
+-version only if the bytes have no prefix.
 
-	kgen-inspect decode kafka.pcapng
-	kgen-inspect decode kafka.pcapng -summary -format html >kafka.html
-	kgen-inspect decode /var/lib/kafka/__consumer_offsets-12/00000000000000000000.log
+	pbpaste | kgen-inspect decode -message OffsetCommitValue
 
-With -format json, decode prints messages in Kafka's JSON format, extended with
-unknown tagged fields and record data. "kgen-inspect encode" converts that output back to
-the original bytes. A broker's files print only as text, except with -summary.
+With -format json, decode prints messages in Kafka's JSON format, extended with unknown
+tagged fields and record data. Error codes are then numbers, without their names.
+"kgen-inspect encode" converts that output back to the original bytes.
+
+In a sequence of frames, decode can mistake a malformed request for the response to an
+earlier one. If that happens, decode the request alone.
+
+Packet captures:
+
+Decode prints a line for each call in a capture, which is a request and its response.
+The line of a failed call ends with its error codes. Name a large capture with -pcap,
+which streams the file instead of loading it into memory.
+
+	kgen-inspect decode -pcap kafka.pcapng -v
+	kgen-inspect decode -pcap kafka.pcapng -summary -format html >kafka.html
 
 In a capture, decode hides passwords, tokens and secret configs, unless you pass
--show-secrets. JSON has {"redacted":true} in their place, which encode rejects. Any other
-input is printed whole.
+-show-secrets. It also hides bytes that may contain those: unknown tagged fields, the raw
+form of forwarded requests and of the metadata log, and all strings and bytes of a
+malformed message that has secret fields. JSON has {"redacted":true} in their place, which
+encode rejects. Any other input is printed whole.
 
-The exit code is 1 if any data is malformed, missing or skipped. With -format json, it
-is also 1 for a valid message that "kgen-inspect encode" would write with other bytes, such as
-one that sends a tagged field with its default. It is 2 if decode does not recognize the
-input, or cannot tell its message or version.
+Files of a broker:
+
+Decode reads log segments, indexes, snapshots and checkpoints, and prints them only as
+text, except with -summary. It also decodes the records of Kafka's internal topics; the
+topic comes from the directory name or from -topic.
+
+	kgen-inspect decode -log __consumer_offsets-12/00000000000000000000.log
+
+To decode the records that a fork has added, put their schemas in one directory with
+Kafka's schemas for that topic, and pass -schemas DIR,embedded:kafka. The second set
+decodes the markers of transactions.
+
+The exit code is 1 if any data is malformed, missing or skipped. With -format json, it is
+also 1 for a valid message that encode would write with other bytes, such as one that
+sends a tagged field with its default. It is 2 if decode does not recognize the input,
+or cannot tell its message or version.
 `,
 	Options: func() base.Options { return &decodeOptions{} },
 }

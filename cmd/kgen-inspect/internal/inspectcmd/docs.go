@@ -16,15 +16,19 @@ var DocsCommand = base.Command{
 message. A page shows the byte layout of every version, the fields, the version
 history and the schema. The site works from a web server or straight from disk.
 
-Docs replaces only the files of an earlier site, and removes those that the new site
-lacks. If any other file in DIR has the name of one of its files, it changes nothing.
+	kgen-inspect docs -out site
+	kgen-inspect docs -out site -decoder
+	kgen-inspect docs -out site -schemas kafka-clients-4.4.0.jar
 
 The -decoder flag adds a page that runs "kgen-inspect decode" in the browser with the
 built-in schemas. Its input never leaves the user's machine.
 
-	kgen-inspect docs -out site
-	kgen-inspect docs -out site -decoder
-	kgen-inspect docs -out site -schemas kafka-clients-4.4.0.jar
+Docs replaces only the files of an earlier site, and removes those that the new site
+lacks. To keep a page, copy it under another name. If any other file in DIR has the name
+of one of the site's files, docs fails and changes nothing.
+
+If an API and another message have the same name, such as Job, the API's page is
+Job-api.html.
 `,
 	Options: func() base.Options { return &docsOptions{} },
 }

@@ -21,16 +21,18 @@ import (
 var EncodeCommand = base.Command{
 	Usage: "encode [flags] [FILE]",
 	Short: "encode messages from JSON",
-	Long: `Encode reads JSON from FILE or standard input and prints the encoded messages.
-By default the input is the output of "kgen-inspect decode -format json". If that output
-describes a packet capture, encode prints each request and its response.
-
-With -message, the input is one message body in Kafka's JSON format: field names
-start with a lowercase letter, bytes and records are base64, and UUIDs are URL-safe
-base64. Every untagged field of the version is required. To use -message with a
-version that Kafka 4 dropped, add -history.
+	Long: `Encode reads JSON from FILE or standard input and prints the encoded messages. By default
+the input is the output of "kgen-inspect decode -format json", for a message or a capture.
+Its key "parts" says what precedes the body: nothing (body), a header (header), a size
+and a header (frame), or a prefix (prefix).
 
 	kgen-inspect decode request.bin -format json | kgen-inspect encode -format raw >again.bin
+
+With -message, the input is one message body in Kafka's JSON format: field names start
+with a lowercase letter, bytes and records are base64, and UUIDs are URL-safe base64.
+Every untagged field of the version is required. To use -message with a version that
+Kafka 4 dropped, add -history.
+
 	kgen-inspect encode -message HeartbeatRequest -version 4 -frame heartbeat.json
 `,
 	Options: func() base.Options { return &encodeOptions{} },

@@ -31,7 +31,7 @@ func (opts *printOptions) AddFlags(flags *flag.FlagSet) {
 	colorFlag(flags, &opts.color)
 	fullFlag(flags, &opts.full)
 	flags.BoolVar(&opts.showSecrets, "show-secrets", false,
-		"print the passwords, tokens and secret configs in captured calls, instead of hiding them")
+		"print the passwords, tokens, secret configs and unknown tagged fields in captured calls, instead of hiding them")
 }
 
 func colorFlag(flags *flag.FlagSet, when *string) {

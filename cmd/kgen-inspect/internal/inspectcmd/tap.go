@@ -22,23 +22,28 @@ var TapCommand = base.Command{
 	Usage: "tap -to ADDRESS [flags]",
 	Short: "forward clients to brokers and print the calls",
 	Long: `Tap is a proxy that prints each request and its response, which together are a call.
-It uses the format of "kgen-inspect decode -pcap".
-
-Tap opens a port for every broker and rewrites the broker addresses in responses, so
-that clients reach the whole cluster through it. Everything else is forwarded
-unchanged. If tap cannot rewrite addresses, as in TLS connections and malformed
-responses, it warns that clients may bypass it.
-
-Printing never blocks forwarding. If the output falls too far behind, tap skips
-calls and reports the number of bytes skipped; see docs/reference/limits.md.
-
-The output hides passwords, tokens and secret configs, unless you pass -show-secrets.
-The capture that -write records has the exact bytes, secrets included, so only its
-owner can read it. On Windows, it has the permissions of its directory.
+Point it at a plaintext listener of any broker, and point your client at tap. The output
+is that of "kgen-inspect decode -pcap", so it hides secrets unless you pass -show-secrets.
 
 	kgen-inspect tap -listen :19092 -to broker:9092
 	kgen-inspect tap -to localhost:9092 -only Fetch,Produce -v
 	kgen-inspect tap -to localhost:9092 -write session.pcapng
+
+Tap opens a port for every broker and rewrites the broker addresses in responses, so
+that clients reach the whole cluster through it. Everything else is forwarded unchanged.
+Do not make a broker advertise tap's address, or tap forwards to itself, prints calls
+several times, and keeps opening ports.
+
+If tap may have left a broker's address in a response, it warns that clients may bypass
+it. The causes include TLS, a malformed response, a duplicate correlation ID, and a
+version that needs newer -schemas.
+
+The -write flag replaces an existing file, but only once tap is listening. The capture
+has the exact bytes, secrets included, so only its owner can read it. On Windows, it has
+the permissions of its directory.
+
+Printing never blocks forwarding. If the output falls too far behind, tap skips calls and
+reports the number of bytes skipped; see docs/reference/limits.md.
 `,
 	Options: func() base.Options { return &tapOptions{} },
 }
