@@ -13,7 +13,7 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// A transactionWriter fills a topic with the producer in docs/transactions.md.
+// A transactionWriter fills a topic with the producer in examples/transactions.
 type transactionWriter struct {
 	t       *testing.T
 	broker  broker
@@ -32,7 +32,7 @@ func (b broker) newTransactionWriter(t *testing.T, topic string) transactionWrit
 		t:       t,
 		broker:  b,
 		cluster: c,
-		program: buildTransactionRecipes(t),
+		program: buildTransactionDriver(t),
 		topic:   topic,
 	}
 }

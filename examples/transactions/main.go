@@ -3,7 +3,7 @@
 //
 // The package also has functions for programs that consume, which this command does not
 // call: fetchCommitted reads only committed records, and keepCopying copies them to
-// another partition exactly once.
+// another partition exactly once. README.md lists the files.
 //
 // It needs Kafka 4.0 or later, with the feature transaction.version at 2. The fake
 // broker has no transactions.

@@ -13,7 +13,14 @@ import (
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
-// keepCopying runs copyPartition until ctx is canceled or an error needs a decision.
+// keepCopying runs copyPartition until ctx is canceled or an error needs a decision; README.md lists
+// the usual ones. A restart is safe even after a commit with an unknown outcome, because the group's
+// offset shows whether the commit succeeded. A wrong address, or missing TLS or SASL, can look like a
+// network error too, so watch the log for restarts that never end.
+//
+// Stop a copier before you start its replacement. Each restart fences any other copier with the same
+// name, even a newer one. So if the old copier has only lost its connection, it takes over again when it
+// reconnects, and the new one fails. Even then, no record is lost or copied twice.
 func keepCopying(ctx context.Context, config kapi.Config, name string, from, to partition) error {
 	for {
 		err := copyPartition(ctx, config, name, from, to)

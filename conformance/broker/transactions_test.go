@@ -1,11 +1,11 @@
 package broker_test
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -29,9 +29,8 @@ var committedValues = []string{
 	"last",
 }
 
-// Kafka's consumer and fetchCommitted in docs/transactions.md must see only what
-// examples/transactions has committed.
-func TestGuideTransactions(t *testing.T) {
+// Kafka's consumer and fetchCommitted must see only what examples/transactions has committed.
+func TestExampleTransactions(t *testing.T) {
 	const topic = "guide-transactions"
 	b := theBroker(t)
 	b.writeTransactions(t, topic)
@@ -54,7 +53,7 @@ func TestGuideTransactions(t *testing.T) {
 	}
 
 	t.Run("fetchCommitted", func(t *testing.T) {
-		program := buildTransactionRecipes(t)
+		program := buildTransactionDriver(t)
 		end := len(committedValues)
 		for offset := range end + 1 {
 			want := committedFrom(offset) + fmt.Sprintln("next", end)
@@ -115,35 +114,17 @@ func committedFrom(start int) string {
 	return lines.String()
 }
 
-var transactionExcerpt = regexp.MustCompile("(?s)<!-- excerpt: examples/transactions/\\S+ -->\n```go\n(.*?)```")
-
-// buildTransactionRecipes compiles testdata/transactions.go.txt with the code that
-// docs/transactions.md shows, and returns the path of the program. Only the helpers that the
-// page does not show come from the example.
-func buildTransactionRecipes(t *testing.T) string {
-	read := func(path string) []byte {
-		text, err := os.ReadFile(path)
-		must(t, "reading the source", err)
-		return text
-	}
-	source := read("testdata/transactions.go.txt")
-	for _, excerpt := range transactionExcerpt.FindAllSubmatch(read(root+"/docs/transactions.md"), -1) {
-		source = append(source, excerpt[1]...)
-	}
+// buildTransactionDriver builds examples/transactions with testdata/transactions.go.txt in place
+// of its main.go, and returns the path of the program.
+func buildTransactionDriver(t *testing.T) string {
+	main, err := filepath.Abs(root + "/examples/transactions/main.go")
+	must(t, "finding the example", err)
+	overlay, err := json.Marshal(map[string]any{"Replace": map[string]string{main: "testdata/transactions.go.txt"}})
+	must(t, "encoding the overlay", err)
 
 	dir := t.TempDir()
-	program := filepath.Join(dir, "recipes.exe")
-	args := []string{"build", "-o", program}
-	for name, text := range map[string][]byte{
-		"main.go":    source,
-		"leader.go":  read(root + "/examples/transactions/leader.go"),
-		"version.go": read(root + "/examples/transactions/version.go"),
-	} {
-		path := filepath.Join(dir, name)
-		must(t, "saving the source", os.WriteFile(path, text, 0o644))
-		args = append(args, path)
-	}
-
-	run(t, ".", "go", args...)
+	overlayFile, program := filepath.Join(dir, "overlay.json"), filepath.Join(dir, "driver.exe")
+	must(t, "saving the overlay", os.WriteFile(overlayFile, overlay, 0o644))
+	run(t, ".", "go", "build", "-overlay", overlayFile, "-o", program, "github.com/kgen-go/kgen/examples/transactions")
 	return program
 }

@@ -18,9 +18,9 @@ const (
 	copierTo   = "guide-copier-to"
 )
 
-// The copier in docs/transactions.md must copy each committed record exactly once. The input is
+// The copier in examples/transactions must copy each committed record exactly once. The input is
 // the numbers 0 to 299, in transactions of 50. Each transaction takes 51 offsets, with its marker.
-func TestGuideCopiesExactlyOnce(t *testing.T) {
+func TestExampleCopiesExactlyOnce(t *testing.T) {
 	c := newCopyTrial(t)
 
 	// Idle rounds stay at the end of the input, and send no EndTxn.
