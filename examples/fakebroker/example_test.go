@@ -6,7 +6,9 @@ import (
 	"log"
 
 	"github.com/kgen-go/kgen/examples/fakebroker"
+	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
@@ -47,4 +49,42 @@ func Example() {
 	// Output:
 	// 0 two pears
 	// 1 a plum
+}
+
+// A test of an admin tool checks the tool's effect with further requests.
+func ExampleBroker_ServeAdmin() {
+	broker := fakebroker.NewUnstarted()
+	broker.ServeAdmin()
+	broker.AddTopic("orders", 1)
+	if err := broker.AddRecords("orders", 0, make([]records.Record, 3)...); err != nil {
+		log.Fatal(err)
+	}
+	if err := broker.Start("localhost:0"); err != nil {
+		log.Fatal(err)
+	}
+	defer broker.Close()
+
+	ctx := context.Background()
+	cluster, err := kapi.Connect(ctx, broker.Addr().String(), "test")
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer cluster.Close()
+
+	req := kafka.NewDeleteRecordsRequest() // or call your tool
+	topic := kwire.Add(&req.Topics)
+	topic.Name = "orders"
+	p := kwire.Add(&topic.Partitions)
+	p.PartitionIndex, p.Offset = 0, 2
+	if _, err := kapi.Ask(ctx, cluster, req); err != nil {
+		log.Fatal(err)
+	}
+
+	start, end, err := cluster.Offsets(ctx, "orders", 0)
+	fmt.Println(start, end, err)
+	_, err = cluster.Fetch(ctx, "orders", 0, 1)
+	fmt.Println(err)
+	// Output:
+	// 2 3 <nil>
+	// orders-0: Kafka error 1, OFFSET_OUT_OF_RANGE
 }

@@ -1,5 +1,19 @@
 // Package monitor is an example to copy: it exports the requests of a kapi client or server to
-// Prometheus and OpenTelemetry.
+// Prometheus and OpenTelemetry. [Metrics] and [Spans] each return a function for the field Observe.
+// To use both, or to log too, call them from a function of your own.
+//
+// Observe reports single requests. Measure other things as follows:
+//
+//   - A whole call, with its backoff and its wait for a connection: time your call of Ask, Produce
+//     or Fetch.
+//   - A client's open connections: return your own net.Conn from Config.Dial.
+//   - A server's requests in progress, or its traffic for each topic: count them in your handlers.
+//   - A server's connected clients: increment a gauge in ConnContext, and decrement it with
+//     context.AfterFunc. The gauge can drop as soon as a client disconnects, while its handler still
+//     runs and its socket is open. To count sockets, decrement it in the first Close of a wrapper,
+//     which costs a copy of the records in each response.
+//   - How long handlers wait for Server.Lock, or hold it: set Lock to your own sync.Locker, which
+//     times a mutex.
 package monitor
 
 import (
@@ -14,6 +28,9 @@ import (
 
 // Metrics registers metrics whose names start with prefix, such as "kafka_client". It returns a
 // function for Config.Observe or Server.Observe.
+//
+// Requests are counted by the label "error". Its value is CANCELED for context.Canceled, which is
+// routine, FAILED for any other Err, and otherwise the name of the error code.
 func Metrics(registry prometheus.Registerer, prefix string) func(context.Context, kapi.RequestStats) {
 	factory := promauto.With(registry)
 	counter := func(name, help string, labels ...string) *prometheus.CounterVec {

@@ -15,6 +15,9 @@ import (
 
 // Spans returns a function for Config.Observe. It records each request as a child of the span in
 // the call's context. It is only for clients, so do not use it for Server.Observe.
+//
+// Each span has the standard attributes server.address and server.port. A failed one also has
+// error.type, which is _OTHER for any Err, and otherwise the name of the error code.
 func Spans(tracer trace.Tracer) func(context.Context, kapi.RequestStats) {
 	return func(ctx context.Context, s kapi.RequestStats) {
 		_, span := tracer.Start(ctx, cmp.Or(s.API, "dial"),
