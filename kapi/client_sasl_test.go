@@ -324,7 +324,7 @@ func TestLoginErrors(t *testing.T) {
 	check("the broker rejected the token: expired") // also if it accepts the message after that
 
 	code = kerror.IllegalSaslState
-	check("the port does not use SASL")
+	check("the port does not use SASL, so remove Config.SASL")
 
 	code = kerror.InvalidRequest
 	check("INVALID_REQUEST")
