@@ -1,4 +1,4 @@
-// Package guideserver_test builds the servers in docs/porting-server.md and docs/libraries/server.md,
+// Package guideserver_test builds the server in docs/porting-server.md and examples/mock,
 // and sends them requests with franz-go and librdkafka.
 package guideserver_test
 
@@ -106,29 +106,6 @@ func buildBroker(t *testing.T) string {
 		t.Errorf("the broker imports kgen:\n%s", deps)
 	}
 	return filepath.Join(module, "broker.exe")
-}
-
-// An edit replaces some text in a program.
-type edit struct{ old, new string }
-
-var onFreePort = edit{old: "localhost:19092", new: "127.0.0.1:0"}
-
-// buildPageProgram builds the named file of docs/libraries/server.md, and returns the path of the program.
-func buildPageProgram(t *testing.T, name string, edits ...edit) string {
-	_, rest, _ := strings.Cut(readPage(t, "libraries/server.md"), "// "+name+"\n")
-	source, _, _ := strings.Cut(rest, "```")
-	for _, e := range edits {
-		if !strings.Contains(source, e.old) {
-			t.Fatalf("the guide has no %s that contains %q", name, e.old)
-		}
-		source = strings.ReplaceAll(source, e.old, e.new)
-	}
-
-	dir := t.TempDir()
-	file, program := filepath.Join(dir, "main.go"), filepath.Join(dir, "server.exe")
-	check(t, os.WriteFile(file, []byte(source), 0o644))
-	run(t, root, "go", "build", "-o", program, file)
-	return program
 }
 
 func readPage(t *testing.T, name string) string {

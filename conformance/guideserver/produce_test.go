@@ -1,6 +1,7 @@
 package guideserver_test
 
 import (
+	"path/filepath"
 	"testing"
 
 	"github.com/kgen-go/kgen/conformance/internal/python"
@@ -9,6 +10,9 @@ import (
 // librdkafka chooses its record format by the APIs that a server advertises.
 func TestLibrdkafkaWritesToProduceServer(t *testing.T) {
 	packages := python.Install(t, "../librdkafka/testdata/requirements.txt")
-	addr := startBroker(t, buildPageProgram(t, "mock/main.go", onFreePort))
+	mock := filepath.Join(t.TempDir(), "mock.exe")
+	run(t, root, "go", "build", "-o", mock, "./examples/mock")
+	addr := startBroker(t, mock, "-listen", "127.0.0.1:0")
+
 	packages.Run(t, "testdata/produce.py", addr, topic)
 }

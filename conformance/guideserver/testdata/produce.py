@@ -1,4 +1,4 @@
-"""Writes to both partitions of the guide's Produce server: produce.py ADDRESS TOPIC.
+"""Writes to both partitions of examples/mock: produce.py ADDRESS TOPIC.
 
 Partition 0 must be empty and store the records. Partition 1 must reject them.
 """
