@@ -16,7 +16,7 @@ import (
 )
 
 // nestedResults has the path of each list of results whose enclosing result has an error code.
-// The rules for every request in docs/reference/server-rules.md name them.
+// The rules for every request and for groups in docs/reference/server-rules.md name them.
 var nestedResults = map[kafka.Key]string{
 	kafka.KeyDeleteAcls:                "FilterResults.MatchingAcls",
 	kafka.KeyDescribeShareGroupOffsets: "Groups.Topics",

@@ -14,6 +14,10 @@ const maxWrappers = 16
 // isRejected reports whether ConnContext has closed the connection. A read cannot tell, because
 // TLS and other wrappers still return the requests that they have buffered.
 //
+// It recognizes a TCP or Unix socket, a wrapper that directly embeds one and closes it before its own Close
+// returns, and TLS on either. With IdleTimeout, it also recognizes any connection whose SetDeadline fails
+// with net.ErrClosed after Close, which yamux's streams do not.
+//
 // A later Close is no rejection: a program may close the connection because the client has
 // disconnected, and that client's requests with Acks 0 must still be served.
 func (c *serverConn) isRejected() bool {
