@@ -13,6 +13,8 @@ import (
 	"github.com/kgen-go/kgen/kerror"
 )
 
+// maxConns must be high enough for all clients. A kapi.Cluster opens several connections to each
+// broker (see kapi.Config.MaxConnsPerBroker), and a call can fail, rather than wait, if one is refused.
 const maxConns = 1000
 
 var (
@@ -31,6 +33,11 @@ func init() {
 type clientKey struct{}
 
 // admit rejects a client if maxConns others are connected, and adds its address to the context.
+// netutil.LimitListener would not do, because it hides the method CloseWrite, which Shutdown needs.
+//
+// A connection stops counting when its context is canceled, although its socket and its request
+// remain until the handler has returned. So a handler should return at that point. For a strict
+// limit, count down in the first Close of a wrapper that embeds *net.TCPConn.
 func admit(ctx context.Context, conn net.Conn) context.Context {
 	client := conn.RemoteAddr().String()
 	if openConns.Add(1) > maxConns {

@@ -16,6 +16,9 @@ import (
 // After SaslHandshake v0, frames are SASL tokens without a header until authentication
 // ends. The proxy does not pipeline them: only the broker's reply tells whether another
 // token follows, and a response that is mistaken for a reply would be forwarded unread.
+//
+// Only old clients, such as kafka-python 2.0.2, send such tokens. The proxy recognizes those of
+// PLAIN, SCRAM, OAUTHBEARER and Kerberos with AES keys. With SaslHandshake v1, any mechanism works.
 
 // isToken reports whether a frame from the client is a token. It first waits for the
 // reply to the previous frame, if that was a handshake or a token.

@@ -99,6 +99,7 @@ func (s *session) request(content []byte) ([]byte, error) {
 
 	if c.key == kafka.KeyApiVersions && version > known[c.key].Highest {
 		// Have the broker reject the version, so that the client retries with an older one.
+		// Lowering it would not do, because the client reads the response in the version that it sent.
 		binary.BigEndian.PutUint16(content[2:], math.MaxInt16)
 		s.push(c)
 		return content, nil

@@ -17,7 +17,7 @@ import (
 // must not contain a period or an underscore. Leave the proxy's Prefix empty.
 //
 // The proxy fails closed: it advertises an allowlist of APIs and versions, and closes the
-// connection on any other request. It separates only names; docs/proxy-names.md lists what
+// connection on any other request. It separates only names; README.md lists what
 // tenants still share.
 func ForTenant(name string) (*Proxy, error) {
 	// No prefix may start with another one, and Kafka treats '.' and '_' as colliding.

@@ -18,6 +18,10 @@ var (
 )
 
 // transactionsNeed has the versions that level 2 of transaction.version needs (KIP-890).
+// At that level, Java's producer expects Produce v12 to add partitions to its transaction. With
+// an earlier version nothing adds them, and send fails with TransactionAbortableException. If
+// the feature is hidden, the producer uses the older protocol. The schemas of Kafka 3.9 and
+// earlier lack Produce v12, so a proxy that is built on them has such a cap even if you set none.
 var transactionsNeed = map[kafka.Key]int16{kafka.KeyProduce: 12, kafka.KeyTxnOffsetCommit: 5, kafka.KeyEndTxn: 5}
 
 // withoutTopicIDs has the last versions that identify topics by name. Later ones need the
@@ -28,7 +32,9 @@ var withoutTopicIDs = map[kafka.Key]int16{
 }
 
 // needsTopicIDs has the APIs whose assignments identify topics only by ID. Without Metadata
-// v10, a consumer would join its group and take partitions that it cannot read.
+// v10, a consumer would join its group and take partitions that it cannot read. If the API is
+// hidden, Java's consumer reports that the cluster lacks the protocol, whereas librdkafka reports
+// nothing and does not join.
 var needsTopicIDs = map[kafka.Key]bool{kafka.KeyConsumerGroupHeartbeat: true, kafka.KeyShareGroupHeartbeat: true}
 
 // limitVersions lowers the versions in an ApiVersions response, and hides the features
