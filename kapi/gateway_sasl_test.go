@@ -1,0 +1,198 @@
+package kapi_test
+
+import (
+	"context"
+	"errors"
+	"net"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// usersWithPassword accepts the users, whose password is their name in capitals.
+func usersWithPassword(users ...string) *kapi.ServerSASL {
+	return &kapi.ServerSASL{Decoy: loginDecoy(), Lookup: func(_ context.Context, user string) (kapi.Credential, error) {
+		if !slices.Contains(users, user) {
+			return "", nil
+		}
+		return kapi.NewCredential(strings.ToUpper(user)), nil
+	}}
+}
+
+func loginOf(user string) kapi.SASL {
+	return kapi.SASL{Mechanism: "SCRAM-SHA-256", User: user, Password: strings.ToUpper(user)}
+}
+
+// callers returns a function that lists who has sent the broker's Produce requests.
+func (r *gatewayRig) callers() func() []string {
+	var mu sync.Mutex
+	var callers []string
+	kapi.HandleContext(&r.broker.Server, func(ctx context.Context, h *header, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+		mu.Lock()
+		defer mu.Unlock()
+		callers = append(callers, kapi.Principal(ctx)+"/"+h.ClientId.Value)
+		return acknowledgeAll(h, req, resp)
+	})
+	return func() []string {
+		mu.Lock()
+		defer mu.Unlock()
+		return slices.Clone(callers)
+	}
+}
+
+func TestGatewayRelaysSASL(t *testing.T) {
+	r := newGatewayRig(t)
+	r.broker.SASL = usersWithPassword("alice", "bob")
+	callers := r.callers()
+	r.start()
+
+	for _, user := range []string{"alice", "bob"} {
+		must(kapi.Call(must(r.open(loginOf(user))), orderRequest(-1, "a")))
+	}
+	_, anonymous := kapi.Call(r.dial(), orderRequest(-1, "a"))
+	_, unknown := r.open(loginOf("eve"))
+
+	if anonymous == nil || !errors.Is(unknown, kerror.SaslAuthenticationFailed.Err()) {
+		t.Errorf("an anonymous client got %v, and an unknown one %v", anonymous, unknown)
+	}
+	if diff := cmp.Diff([]string{"alice/shop", "bob/shop"}, callers()); diff != "" {
+		t.Errorf("the broker's callers differ (-want +got):\n%s", diff)
+	}
+}
+
+func TestGatewayHandlersServeOnlyWhomBrokerServes(t *testing.T) {
+	const lifetime = 300 * time.Millisecond
+	r := newGatewayRig(t)
+	r.broker.SASL = usersWithPassword("alice")
+	r.broker.SASL.Lifetime = lifetime
+	var handled, read atomic.Int32
+	kapi.Handle(r.server, func(*header, *kafka.ListGroupsRequest, *kafka.ListGroupsResponse) error {
+		handled.Add(1)
+		return nil
+	})
+	r.server.CheckRequest = func(_ context.Context, key kafka.Key, _ int16, _ int) error {
+		if key == kafka.KeyProduce {
+			read.Add(1)
+		}
+		return nil
+	}
+	r.start()
+
+	_, anonymous := kapi.Do(r.dial(), kafka.NewListGroupsRequest())
+	kapi.Do(r.dial(), orderRequest(-1, strings.Repeat("a", 600<<10)))
+	if anonymous == nil || handled.Load() > 0 || read.Load() > 0 {
+		t.Errorf("an anonymous client got %v; %d requests were handled, and %d large ones read", anonymous, handled.Load(), read.Load())
+	}
+
+	alice := must(r.open(loginOf("alice")))
+	must(kapi.Do(alice, kafka.NewListGroupsRequest())) // if it is late, it renews the session
+	time.Sleep(lifetime)
+	must(alice.Write(must(kafka.AppendRequest(nil, 1, "shop", kafka.NewListGroupsRequest(), 0)))) // without a renewal
+	alice.SetDeadline(time.Now().Add(time.Minute))
+	wantHangUp(t, alice)
+}
+
+// Kafka ends a session even if the client's version cannot tell it the lifetime. It answers a
+// SaslAuthenticate outside an exchange with an error, but keeps the connection and the session.
+func TestGatewayHandlersEndWithBrokersSession(t *testing.T) {
+	const lifetime = time.Minute
+	for name, c := range map[string]struct {
+		versions []int16 // of the client's SaslAuthenticate requests
+		early    int     // the bytes of the last request that arrive during the session
+	}{
+		"a known lifetime":         {[]int16{1}, 0},
+		"an unknown lifetime":      {[]int16{0}, 0},
+		"a stray SaslAuthenticate": {[]int16{1, 1}, 0},
+		"a slow request":           {[]int16{1}, 10},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				var expiry time.Time
+				broker := scriptedBroker(func(_ string, frame []byte) []byte {
+					h, req, _ := kafka.DecodeRequest(frame)
+					var resp kwire.Message
+					switch _, isLogin := req.(*kafka.SaslAuthenticateRequest); {
+					case isLogin && expiry.IsZero():
+						expiry, resp = time.Now().Add(lifetime), &kafka.SaslAuthenticateResponse{SessionLifetimeMs: lifetime.Milliseconds()}
+					case isLogin:
+						resp = &kafka.SaslAuthenticateResponse{ErrorCode: kerror.IllegalSaslState}
+					case time.Now().Before(expiry):
+						metadata := kafka.NewMetadataResponse()
+						kwire.Add(&metadata.Brokers)
+						resp = metadata
+					default:
+						return make([]byte, 4) // an empty frame, which ends the connection
+					}
+					return must(kafka.AppendResponse(nil, h.CorrelationId, resp, h.RequestApiVersion))
+				})
+				server := new(kapi.Server)
+				logOf(server)
+				kapi.Handle(server, func(*header, *kafka.ListGroupsRequest, *kafka.ListGroupsResponse) error { return nil })
+				if err := server.Forward(kapi.Gateway{Addrs: []string{"memory:0"}, Dial: broker}); err != nil {
+					t.Fatal(err)
+				}
+				client, accepted := net.Pipe()
+				defer client.Close()
+				go func() {
+					defer accepted.Close()
+					server.ServeConn(accepted)
+				}()
+				isServed := func(data []byte) bool {
+					client.Write(data)
+					_, err := kwire.ReadFrame(client, nil, 1<<20)
+					return err == nil
+				}
+				list := must(kafka.AppendRequest(nil, 1, "shop", kafka.NewListGroupsRequest(), 0))
+
+				for _, version := range c.versions {
+					isServed(must(kafka.AppendRequest(nil, 1, "shop", kafka.NewSaslAuthenticateRequest(), version)))
+				}
+				during := isServed(list)
+				client.Write(list[:c.early])
+				time.Sleep(lifetime)
+				after := isServed(list[c.early:])
+
+				if !during || after {
+					t.Errorf("the client was served during its session: %v, and after it: %v", during, after)
+				}
+			})
+		})
+	}
+}
+
+func TestGatewayUsesCredentialsOfEachPrincipal(t *testing.T) {
+	const lifetime = 1300 * time.Millisecond
+	r := newGatewayRig(t)
+	r.broker.SASL, r.server.SASL = usersWithPassword("for-alice", "for-bob"), usersWithPassword("alice", "bob", "carol")
+	r.broker.SASL.Lifetime = lifetime
+	r.options.Credentials = func(_ context.Context, principal string) (kapi.SASL, error) { return loginOf("for-" + principal), nil }
+	callers := r.callers()
+	r.start()
+
+	alice := must(r.open(loginOf("alice")))
+	must(kapi.Call(alice, orderRequest(-1, "a")))
+	must(kapi.Call(must(r.open(loginOf("bob"))), orderRequest(-1, "a")))
+	_, anonymous := kapi.Do(r.dial(), orderRequest(-1, "a"))
+	_, rejected := kapi.Do(must(r.open(loginOf("carol"))), orderRequest(-1, "a"))
+	time.Sleep(lifetime)
+	must(kapi.Call(alice, orderRequest(-1, "a")))
+
+	if anonymous == nil || rejected == nil {
+		t.Errorf("an anonymous client got %v, and one that the broker rejects %v", anonymous, rejected)
+	}
+	if diff := cmp.Diff([]string{"for-alice/shop", "for-bob/shop", "for-alice/shop"}, callers()); diff != "" {
+		t.Errorf("the broker's callers differ (-want +got):\n%s", diff)
+	}
+	r.log.want(t, "has not authenticated", `cannot authenticate to the broker for "carol"`)
+}
