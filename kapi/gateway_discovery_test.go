@@ -3,13 +3,16 @@ package kapi_test
 import (
 	"context"
 	"errors"
+	"math"
 	"net"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kerror"
 )
 
 // A pipedPort is a listener for the connections that are sent to it.
@@ -36,7 +39,7 @@ func TestGatewayOpensFixedPortsWhenItStarts(t *testing.T) {
 	}{
 		"at once":             {dials: 1},
 		"after an outage":     {outages: 5, dials: 6},
-		"not if SASL hinders": {dials: 1, needsSASL: true},
+		"not if SASL hinders": {dials: 2, needsSASL: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -81,4 +84,76 @@ func TestGatewayOpensFixedPortsWhenItStarts(t *testing.T) {
 			})
 		})
 	}
+}
+
+// brokerThatHangsUp returns a broker without SASL, which closes the connection of its first n Metadata requests.
+func brokerThatHangsUp(n int32) (broker *kapi.Server, attempts *atomic.Int32) {
+	broker, attempts = new(kapi.Server), new(atomic.Int32)
+	logOf(broker)
+	kapi.Handle(broker, func(_ *header, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
+		if attempts.Add(1) <= n {
+			return errors.New("the broker is restarting")
+		}
+		resp.Brokers = []kafka.MetadataResponseBroker{{NodeId: 1, Host: "memory", Port: 1}}
+		return nil
+	})
+	return broker, attempts
+}
+
+// portsAfterAnHour starts a gateway with fixed ports, and returns how many it opens without any client.
+func portsAfterAnHour(t *testing.T, broker *kapi.Server) int32 {
+	var opened atomic.Int32
+	server := new(kapi.Server)
+	err := server.Forward(kapi.Gateway{
+		Addrs: []string{"memory:0"},
+		Dial:  pipeTo(broker),
+		Listen: func(int32) (net.Listener, string, error) {
+			opened.Add(1)
+			return make(pipedPort), "gateway.example:9101", nil
+		},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	go server.Serve(make(pipedPort))
+	defer server.Close()
+
+	time.Sleep(time.Hour)
+	return opened.Load()
+}
+
+func TestGatewayAsksForBrokersAgainAfterDisconnect(t *testing.T) {
+	for name, handshake := range map[string]error{
+		"a broker that does not serve SaslHandshake": kerror.UnsupportedVersion.Err(),
+		"a listener of Kafka without SASL":           kerror.IllegalSaslState.Err(),
+		"a broker that is still restarting":          errors.New("the broker is restarting"),
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				broker, attempts := brokerThatHangsUp(2)
+				kapi.Handle(broker, func(*header, *kafka.SaslHandshakeRequest, *kafka.SaslHandshakeResponse) error {
+					return handshake
+				})
+
+				opened := portsAfterAnHour(t, broker)
+
+				if opened != 1 || attempts.Load() != 3 {
+					t.Errorf("the gateway has opened %d ports after %d attempts, want 1 after 3", opened, attempts.Load())
+				}
+			})
+		})
+	}
+}
+
+// Such a broker may require SASL after all, and count each attempt as a failed authentication.
+func TestGatewayBacksOffFromBrokerThatAlwaysHangsUp(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		broker, attempts := brokerThatHangsUp(math.MaxInt32)
+
+		portsAfterAnHour(t, broker)
+
+		if got := attempts.Load(); got < 60 || got > 70 {
+			t.Errorf("the gateway has made %d attempts in an hour, want about one a minute", got)
+		}
+	})
 }
