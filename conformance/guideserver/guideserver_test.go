@@ -1,12 +1,10 @@
-// Package guideserver_test builds the servers in examples/_porting and docs/libraries/server.md,
+// Package guideserver_test builds the servers in examples/_porting and examples/mock,
 // and sends them requests with franz-go and librdkafka.
 package guideserver_test
 
 import (
 	"fmt"
-	"os"
 	"os/exec"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -17,35 +15,6 @@ const (
 	root  = "../.."
 	topic = "orders"
 )
-
-// An edit replaces some text in a program.
-type edit struct{ old, new string }
-
-var onFreePort = edit{old: "localhost:19092", new: "127.0.0.1:0"}
-
-// buildPageProgram builds the named file of docs/libraries/server.md, and returns the path of the program.
-func buildPageProgram(t *testing.T, name string, edits ...edit) string {
-	_, rest, _ := strings.Cut(readPage(t, "libraries/server.md"), "// "+name+"\n")
-	source, _, _ := strings.Cut(rest, "```")
-	for _, e := range edits {
-		if !strings.Contains(source, e.old) {
-			t.Fatalf("the guide has no %s that contains %q", name, e.old)
-		}
-		source = strings.ReplaceAll(source, e.old, e.new)
-	}
-
-	dir := t.TempDir()
-	file, program := filepath.Join(dir, "main.go"), filepath.Join(dir, "server.exe")
-	check(t, os.WriteFile(file, []byte(source), 0o644))
-	run(t, root, "go", "build", "-o", program, file)
-	return program
-}
-
-func readPage(t *testing.T, name string) string {
-	text, err := os.ReadFile(filepath.Join(root, "docs", name))
-	check(t, err)
-	return strings.ReplaceAll(string(text), "\r\n", "\n")
-}
 
 func startBroker(t *testing.T, program string, args ...string) (addr string) {
 	var log strings.Builder
