@@ -1,100 +1,138 @@
 package main
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kenum"
+	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 )
-
-// lag prints how many records the groups have left in each partition for which they
-// have committed an offset. It prints ? for a partition without a leader. Like ListGroups,
-// it omits the groups that ACLs hide or whose coordinator is offline.
-func lag(ctx context.Context, w io.Writer, c *kapi.Cluster) error {
-	all, err := kapi.Ask(ctx, c, kafka.NewListGroupsRequest())
-	if err != nil {
-		return err
-	}
-
-	req := kafka.NewOffsetFetchRequest()
-	for _, listed := range all.Groups {
-		if strings.EqualFold(listed.GroupType, "share") {
-			continue // share groups do not commit offsets
-		}
-		g := kwire.Add(&req.Groups)
-		g.GroupId, g.Topics = listed.GroupId, nil // null means all topics
-	}
-	if len(req.Groups) == 0 {
-		return nil
-	}
-
-	committed, err := kapi.Ask(ctx, c, req)
-	if err != nil {
-		return err
-	}
-	ends, err := endOffsets(ctx, c)
-	if err != nil {
-		return err
-	}
-
-	for _, g := range committed.Groups {
-		for _, t := range g.Topics {
-			for _, p := range t.Partitions {
-				if p.CommittedOffset < 0 {
-					continue // -1 means that there is no commit
-				}
-
-				left := "?"
-				if end, found := ends[partition{t.Name, p.PartitionIndex}]; found {
-					left = fmt.Sprint(end - p.CommittedOffset)
-				}
-				fmt.Fprintf(w, "%s\t%s-%d\t%s\n", g.GroupId, t.Name, p.PartitionIndex, left)
-			}
-		}
-	}
-	return nil
-}
 
 type partition struct {
 	topic string
 	index int32
 }
 
-// endOffsets returns the end offsets of all partitions that are online.
-func endOffsets(ctx context.Context, c *kapi.Cluster) (map[partition]int64, error) {
-	metadata, err := c.Metadata(ctx)
+// noCommit is the offset that Kafka returns for a partition in which a group has not committed.
+const noCommit = -1
+
+var errNoOffsets = errors.New("no committed offsets and no assigned partitions")
+
+// lagOfAll calls lag for each group that the cluster lists, even if some fail.
+func lagOfAll(ctx context.Context, w io.Writer, cluster *kapi.Cluster) error {
+	// The list can be incomplete, without an error. Kafka omits the groups that ACLs hide, and those
+	// whose partition of __consumer_offsets is offline or moving to another broker.
+	listed, err := kapi.Ask(ctx, cluster, kafka.NewListGroupsRequest())
+	if err != nil {
+		return err
+	}
+
+	var failures []error
+	for _, g := range listed.Groups {
+		// A share group has no commits. Read each partition's Lag from DescribeShareGroupOffsets instead.
+		// Lag needs version 1 (Kafka 4.2), and is -1 in version 0 or if the group has not started to read
+		// the partition. Do not subtract StartOffset from the end: that counts acknowledged records too.
+		if strings.EqualFold(g.GroupType, "share") {
+			continue
+		}
+
+		if err := lag(ctx, w, cluster, g.GroupId); !errors.Is(err, errNoOffsets) {
+			failures = append(failures, err)
+		}
+	}
+	return errors.Join(failures...)
+}
+
+// lag prints a group's lag in each partition: the end offset minus the committed offset. Like
+// kafka-consumer-groups, it also lists the partitions that a member holds without a commit.
+func lag(ctx context.Context, w io.Writer, cluster *kapi.Cluster, groupID string) error {
+	committed, err := positions(ctx, cluster, groupID)
+	if err != nil {
+		return fmt.Errorf("group %s: %w", groupID, err)
+	}
+	partitions := slices.SortedFunc(maps.Keys(committed), func(a, b partition) int {
+		return cmp.Or(cmp.Compare(a.topic, b.topic), cmp.Compare(a.index, b.index))
+	})
+
+	// Ask retries an offline partition for up to cluster.Patience, so a monitor should shorten that.
+	// It then returns an error, and also a response with the results of the other partitions.
+	resp, err := kapi.Ask(ctx, cluster, endsRequest(partitions))
+	if resp == nil {
+		return err
+	}
+	ends := map[partition]kafka.ListOffsetsResponsePartitionResponse{}
+	for _, t := range resp.Topics { // in any order, so match them by name and index
+		for _, p := range t.Partitions {
+			ends[partition{t.Name, p.PartitionIndex}] = p
+		}
+	}
+
+	for _, p := range partitions {
+		fmt.Fprintf(w, "%s %s-%d: ", groupID, p.topic, p.index)
+		switch offset, end := committed[p], ends[p]; {
+		case end.ErrorCode != kerror.None:
+			fmt.Fprintln(w, end.ErrorCode)
+		case offset == noCommit: // the lag is undefined
+			fmt.Fprintf(w, "no commit, end %d\n", end.Offset)
+		default:
+			fmt.Fprintf(w, "committed %d, end %d, lag %d\n", offset, end.Offset, end.Offset-offset)
+		}
+	}
+	return err
+}
+
+// positions returns a group's committed offsets, and noCommit for its other assigned partitions.
+func positions(ctx context.Context, cluster *kapi.Cluster, groupID string) (map[partition]int64, error) {
+	req := kafka.NewOffsetFetchRequest()
+	group := kwire.Add(&req.Groups)
+	group.GroupId, group.Topics = groupID, nil // null means all topics
+	resp, err := kapi.Ask(ctx, cluster, req)
+	if err != nil {
+		return nil, err
+	}
+	held, err := assigned(ctx, cluster, groupID)
 	if err != nil {
 		return nil, err
 	}
 
-	req := kafka.NewListOffsetsRequest()
-	for _, t := range metadata.Topics {
-		topic := kwire.Add(&req.Topics)
-		topic.Name = t.Name.Value
+	committed := map[partition]int64{}
+	for _, p := range held {
+		committed[p] = noCommit
+	}
+	for _, t := range resp.Groups[0].Topics {
 		for _, p := range t.Partitions {
-			if p.LeaderId < 0 {
-				continue // Ask would wait for an election
+			if p.CommittedOffset >= 0 {
+				committed[partition{t.Name, p.PartitionIndex}] = p.CommittedOffset
 			}
-			latest := kwire.Add(&topic.Partitions)
-			latest.PartitionIndex, latest.Timestamp = p.PartitionIndex, int64(kenum.OffsetSpecLatest)
 		}
 	}
 
-	resp, err := kapi.Ask(ctx, c, req)
-	if err != nil {
-		return nil, err
+	if len(committed) == 0 { // OffsetFetch reports no error for an unknown group
+		return nil, errNoOffsets
 	}
+	return committed, nil
+}
 
-	ends := map[partition]int64{}
-	for _, t := range resp.Topics {
-		for _, p := range t.Partitions {
-			ends[partition{t.Name, p.PartitionIndex}] = p.Offset
+// endsRequest asks for the ends of partitions, which must be sorted by topic.
+func endsRequest(partitions []partition) *kafka.ListOffsetsRequest {
+	req := kafka.NewListOffsetsRequest()
+	var topic *kafka.ListOffsetsRequestTopic
+	for _, p := range partitions {
+		if topic == nil || topic.Name != p.topic {
+			topic = kwire.Add(&req.Topics)
+			topic.Name = p.topic
 		}
+		latest := kwire.Add(&topic.Partitions)
+		latest.PartitionIndex, latest.Timestamp = p.index, int64(kenum.OffsetSpecLatest)
 	}
-	return ends, nil
+	return req
 }
