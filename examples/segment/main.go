@@ -1,10 +1,19 @@
-// Command segment fetches the first records of the topic orders, prints them, and saves
-// them as a log segment in the working directory.
+// Command segment reads a log segment, the kind of file in which a broker stores records.
+//
+//	segment -read FILE
+//	segment BROKER
+//
+// The first form prints the records in a segment. The second provides one to try it on: it
+// prints the first records of the topic orders, and saves them as 00000000000000000000.log
+// in the working directory, unless that file exists.
 package main
 
 import (
 	"context"
+	"errors"
+	"flag"
 	"fmt"
+	"io"
 	"log"
 	"os"
 
@@ -13,33 +22,76 @@ import (
 )
 
 func main() {
-	if len(os.Args) != 2 {
-		log.Fatal("usage: segment BROKER")
-	}
+	isRead := flag.Bool("read", false, "print the records in a file")
+	flag.Parse()
 
-	ctx := context.Background()
-	cluster, err := kapi.Connect(ctx, os.Args[1], "my-client")
+	var err error
+	switch {
+	case flag.NArg() != 1:
+		err = errors.New("usage: segment -read FILE | segment BROKER")
+	case *isRead:
+		err = read(os.Stdout, flag.Arg(0))
+	default:
+		err = save(context.Background(), os.Stdout, flag.Arg(0), "00000000000000000000.log")
+	}
 	if err != nil {
 		log.Fatal(err)
 	}
-	defer cluster.Close()
+}
 
-	segment, err := cluster.Fetch(ctx, "orders", 0, 0)
+// read prints the records in a segment.
+func read(w io.Writer, file string) error {
+	segment, err := os.ReadFile(file)
 	if err != nil {
-		log.Fatal(err)
+		return err
 	}
 
 	reader := records.NewReader(segment, nil)
 	for record, err := range reader.Records() {
 		if err != nil {
-			log.Fatal(err)
+			// With preallocate=true, the active segment ends in zeros, which gives "batch length is 0".
+			return err
 		}
-		fmt.Printf("%d %s %s\n", record.Offset, record.Key, record.Value)
+		fmt.Fprintf(w, "%d %s %s\n", record.Offset, record.Key, record.Value)
+	}
+
+	// The loop ends without an error at a batch that extends past the end of the data, so one
+	// corrupt length can hide all later records. records.Iterate would not tell you. If a running
+	// broker is still writing the last batch, read the file again.
+	if unread := reader.Partial().Bytes; unread > 0 {
+		return fmt.Errorf("cannot read the last %d of %d bytes: a batch is truncated, or its length is corrupt", unread, len(segment))
+	}
+	return nil
+}
+
+// save prints the first records of the topic orders, and writes them to a new file.
+func save(ctx context.Context, w io.Writer, addr, file string) error {
+	cluster, err := kapi.Connect(ctx, addr, "my-client")
+	if err != nil {
+		return err
+	}
+	defer cluster.Close()
+
+	fetched, err := cluster.Fetch(ctx, "orders", 0, 0)
+	if err != nil {
+		return err
+	}
+	reader := records.NewReader(fetched, nil)
+	for record, err := range reader.Records() {
+		if err != nil {
+			return err
+		}
+		fmt.Fprintf(w, "%d %s %s\n", record.Offset, record.Key, record.Value)
 	}
 
 	// A Fetch response can end in a truncated batch, which would make the file look corrupt.
-	wholeBatches := segment[:len(segment)-reader.Partial().Bytes]
-	if err := os.WriteFile("00000000000000000000.log", wholeBatches, 0o644); err != nil {
-		log.Fatal(err)
+	wholeBatches := fetched[:len(fetched)-reader.Partial().Bytes]
+
+	// In a broker's directory, an existing file of this name is a real segment.
+	f, err := os.OpenFile(file, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
+	if err != nil {
+		return err
 	}
+	_, err = f.Write(wholeBatches)
+	return errors.Join(err, f.Close())
 }
