@@ -1,7 +1,6 @@
 package broker_test
 
 import (
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -67,33 +66,6 @@ func fencedBlock(t *testing.T, page, language, prefix string) string {
 	}
 	rest, _, _ = strings.Cut(rest, "```")
 	return prefix + rest
-}
-
-// buildProgram compiles a program that connects to b instead of the manual's address, and
-// returns its path. That address must be in mainSource.
-func (b broker) buildProgram(t *testing.T, mainSource string, otherSources ...string) string {
-	t.Helper()
-	mainSource = mustReplace(t, mainSource, "localhost:9092", b.Addr)
-	dir := t.TempDir()
-	program := filepath.Join(dir, "main.exe")
-
-	args := []string{"build", "-o", program}
-	for i, source := range append([]string{mainSource}, otherSources...) {
-		file := filepath.Join(dir, fmt.Sprintf("file%d.go", i))
-		must(t, "saving the program", os.WriteFile(file, []byte(source), 0o644))
-		args = append(args, file)
-	}
-
-	run(t, ".", "go", args...)
-	return program
-}
-
-func mustReplace(t *testing.T, source, from, to string) string {
-	t.Helper()
-	if !strings.Contains(source, from) {
-		t.Fatalf("the program does not contain %s", from)
-	}
-	return strings.ReplaceAll(source, from, to)
 }
 
 func run(t *testing.T, dir, name string, args ...string) string {

@@ -3,6 +3,7 @@ package broker_test
 import (
 	"fmt"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -16,7 +17,7 @@ import (
 )
 
 const (
-	resetTopic = "guide-reset"
+	resetTopic = "admin-reset"
 	resetTime  = "2024-05-06T07:08:09.500Z"
 )
 
@@ -31,12 +32,12 @@ var resetPartitions = [][]int64{
 	{},             // no record
 }
 
-// The program in docs/admin.md must commit the offsets that Kafka's own tool commits.
-func TestGuideResetsOffsets(t *testing.T) {
+// The command reset of examples/admin must commit the offsets that Kafka's own tool commits.
+func TestAdminResetsOffsets(t *testing.T) {
 	b := theBroker(t)
 	c := b.connect(t)
 	fillResetTopic(t, c)
-	program := b.buildProgram(t, goBlock(t, "admin.md", "// reset/main.go"))
+	program := buildAdmin(t)
 
 	kafkaTool(t, nil, "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand",
 		"--bootstrap-server", b.Addr, "--group", "reset-by-kafka", "--topic", resetTopic,
@@ -52,11 +53,11 @@ func TestGuideResetsOffsets(t *testing.T) {
 	} {
 		t.Run(protocol, func(t *testing.T) {
 			group := "reset-" + protocol
-			run(t, ".", program, group, resetTopic, "2000-01-01T00:00:00Z")
+			run(t, ".", program, b.Addr, "reset", group, resetTopic, "2000-01-01T00:00:00Z")
 			before := committedOffsets(t, c, group)
 			leave := join(t, group, resetTopic)
 
-			out, err := exec.CommandContext(t.Context(), program, group, resetTopic, resetTime).CombinedOutput()
+			out, err := exec.CommandContext(t.Context(), program, b.Addr, "reset", group, resetTopic, resetTime).CombinedOutput()
 
 			if err == nil || !strings.Contains(string(out), "has members") {
 				t.Errorf("with a member, the program returned %v and printed\n%swant a failure that names the cause", err, out)
@@ -66,13 +67,20 @@ func TestGuideResetsOffsets(t *testing.T) {
 			}
 
 			leave()
-			run(t, ".", program, group, resetTopic, resetTime)
+			run(t, ".", program, b.Addr, "reset", group, resetTopic, resetTime)
 
 			if diff := cmp.Diff(want, committedOffsets(t, c, group)); diff != "" {
-				t.Errorf("offsets without members (-Kafka +guide):\n%s", diff)
+				t.Errorf("offsets without members (-Kafka +example):\n%s", diff)
 			}
 		})
 	}
+}
+
+// buildAdmin builds examples/admin, and returns the path of the program.
+func buildAdmin(t *testing.T) string {
+	program := filepath.Join(t.TempDir(), "admin.exe")
+	run(t, "../../examples/admin", "go", "build", "-o", program, ".") // in the main module
+	return program
 }
 
 func fillResetTopic(t *testing.T, c *kapi.Cluster) {

@@ -8,7 +8,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/internal/testing/pageedit"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kenum"
 	"github.com/kgen-go/kgen/kwire"
@@ -17,11 +16,11 @@ import (
 
 const trimPartitions = 3
 
-// The program in docs/admin.md must delete the records that all named groups have consumed, and no others.
-func TestGuideDeletesConsumedRecords(t *testing.T) {
+// The command trim of examples/admin must delete the records that all named groups have consumed, and no others.
+func TestAdminDeletesConsumedRecords(t *testing.T) {
 	b := theBroker(t)
 	c := b.connect(t)
-	program := b.buildTrim(t)
+	program := buildAdmin(t)
 
 	// Each case describes the second of two groups. The first has these commits.
 	firstCommits := []int64{90, 20, 100}
@@ -60,7 +59,7 @@ func TestGuideDeletesConsumedRecords(t *testing.T) {
 				defer leave()
 			}
 
-			out, err := exec.CommandContext(t.Context(), program, topic, first, second).CombinedOutput()
+			out, err := exec.CommandContext(t.Context(), program, b.Addr, "trim", topic, first, second).CombinedOutput()
 
 			if (err != nil) != (test.wantError != "") || !strings.Contains(string(out), test.wantError) {
 				t.Errorf("the program printed %q (%v), want the error %q", out, err, test.wantError)
@@ -72,16 +71,40 @@ func TestGuideDeletesConsumedRecords(t *testing.T) {
 	}
 }
 
-// buildTrim follows the guide, and returns the path of the program. Unlike the guide's,
-// that program takes the topic as its first argument, and covers three partitions.
-func (b broker) buildTrim(t *testing.T) string {
-	const header = "--- trim/main.go\n"
-	hunks := strings.TrimPrefix(fencedBlock(t, "admin.md", "diff", header), header)
-	edited, err := pageedit.ApplyHunks(goBlock(t, "admin.md", "// trim/main.go"), hunks)
-	must(t, "editing the program", err)
+// The command delete-offsets of examples/admin must delete a group's commits, unless a member still reads the topic.
+func TestAdminDeletesOffsets(t *testing.T) {
+	const topic = "delete-offsets"
+	b := theBroker(t)
+	c := b.connect(t)
+	program := buildAdmin(t)
+	fillTrimTopic(t, c, topic)
 
-	source := mustReplace(t, edited, `os.Args[1:], "orders", []int32{0}`, `os.Args[2:], os.Args[1], []int32{0, 1, 2}`)
-	return b.buildProgram(t, source, goBlock(t, "admin.md", "// trim/consumed.go"))
+	for protocol, join := range map[string]func(*testing.T, string, string) func(){
+		"classic":  b.joinClassicGroup,
+		"consumer": b.joinConsumerGroup,
+	} {
+		t.Run(protocol, func(t *testing.T) {
+			group := "retired-" + protocol
+			commitEach(t, c, group, topic, []int64{1, 2, 3})
+			leave := join(t, group, topic)
+
+			out, err := exec.CommandContext(t.Context(), program, b.Addr, "delete-offsets", group, topic).CombinedOutput()
+
+			if err == nil || !strings.Contains(string(out), "GROUP_SUBSCRIBED_TO_TOPIC") {
+				t.Errorf("with a member, the program printed %q (%v), want GROUP_SUBSCRIBED_TO_TOPIC", out, err)
+			}
+			if lag, want := run(t, ".", program, b.Addr, "lag", group), topic+"-2: committed 3, end 100, lag 97"; !strings.Contains(lag, want) {
+				t.Errorf("with a member, lag printed %q, want %q", lag, want)
+			}
+
+			leave()
+			run(t, ".", program, b.Addr, "delete-offsets", group, topic+":0,2")
+
+			if diff := cmp.Diff(map[int32]int64{1: 2}, committedOffsets(t, c, group)); diff != "" {
+				t.Errorf("offsets without members (-want +got):\n%s", diff)
+			}
+		})
+	}
 }
 
 // fillTrimTopic creates a topic with 100 records in each partition.
