@@ -1,8 +1,8 @@
 // Command members prints what the members of Connect groups and consumer groups hold. It reads
 // the body of a DescribeGroups response in version 5, as hex, from standard input.
 //
-// It imports the package that docs/admin.md generates from the directory schemas, so it compiles
-// only in the guide's module.
+// It imports the package that README.md generates from the directory schemas, so it compiles
+// only in a module that has followed those steps.
 package main
 
 import (

@@ -1,5 +1,13 @@
 // Package batches shows how a broker reads, builds and rebuilds record batches if
 // it stores single records, or filters or compresses the batches that it has stored.
+//
+// Such a broker must keep every record's offset, so the functions meant for clients do not
+// suit it. Copy these instead:
+//
+//   - [Read] gets the records of a Produce request. Call [records.CheckProduce] first, and
+//     then assign the offsets yourself.
+//   - [Build] puts stored records in a Fetch response, with their offsets.
+//   - [Rebuild] drops records from one stored batch, or changes its compression.
 package batches
 
 import (
@@ -49,6 +57,7 @@ func Build(recs []records.Record, first, last int64, codec records.Codec) ([]byt
 
 // Rebuild filters and compresses one stored batch. It keeps the producer and the leader epoch.
 // It fails if data has more than one batch, because each has a header of its own.
+// It returns a control batch unchanged.
 func Rebuild(data []byte, drop func(records.Record) bool, codec records.Codec) ([]byte, error) {
 	batch, rest, err := records.ReadBatch(data, nil)
 	switch {

@@ -19,6 +19,18 @@
 // headers) are messages of package kafka. Package kwire says more about memory,
 // strictness and errors.
 //
+// Kafka deletes old segments of the topic, so the segments alone can lack most topics.
+// To get the current state:
+//
+//  1. Read the newest snapshot like a segment, with a Reader of package records, and fail
+//     if its Partial method reports unread bytes. The snapshot is the file named
+//     OFFSET-EPOCH.checkpoint with the highest OFFSET. Ignore the files whose names end
+//     in .snapshot, which hold only the state of producers.
+//  2. Read the segments in the same way, with StartOffset set to that OFFSET.
+//
+// When you apply a [RemoveTopicRecord], delete the topic's configurations too, because
+// Kafka writes no separate records to delete them.
+//
 // Names are those of the schemas with an upper-case first letter. A struct within
 // a message has the name of the message before its own, as in
 // [RegisterBrokerRecordBrokerEndpoint].
