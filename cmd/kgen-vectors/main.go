@@ -11,7 +11,7 @@
 //
 //	//go:generate go tool -modfile=kgen.mod kgen-vectors -for codec_test.go testdata/vectors.tsv
 //
-// See "Keep kgen out of go.mod" in docs/setup.md for the file kgen.mod.
+// See docs/guide/templates.md#keep-kgen-out-of-gomod for the file kgen.mod.
 //
 // The second form writes all vectors, including record batches, and must run in the
 // root of a clone of kgen. There, examples/vectors/README.md describes the columns.

@@ -18,13 +18,15 @@ import (
 // fixtures holds what the pages share. Programs are built on first use, so that testing a single page is cheap.
 type fixtures struct {
 	root        string       // of the repository
-	module      string       // the empty module of setup.md, which each page copies
+	module      string       // the empty module of the tutorial, which each page copies
 	broker      string       // the fake broker's executable
 	env         []string     // for the scripts of pages
 	installKgen func() error // provides the kgen command on the PATH in env
-	buildKgen   func() error
 	buildBroker func() error
 }
+
+// buildKgen builds bin/kgen, or kgen.exe on Windows. It does so only once, because parallel tests run that file.
+var buildKgen = sync.OnceValue(func() error { return build("bin/", "./cmd/kgen") })
 
 func newFixtures(t *testing.T) *fixtures {
 	t.Helper()
@@ -34,16 +36,15 @@ func newFixtures(t *testing.T) *fixtures {
 	}
 
 	f := &fixtures{root: dir, broker: filepath.Join(t.TempDir(), "broker.exe")}
-	f.buildKgen = sync.OnceValue(func() error { return f.build("bin/", "./cmd/kgen") }) // kgen.exe on Windows
-	f.buildBroker = sync.OnceValue(func() error { return f.build(f.broker, "./examples/fakebroker/cmd") })
-	f.env, f.installKgen = withPath(gitrepo.Isolated(t, os.Environ()), filepath.Join(dir, "bin")), f.buildKgen
+	f.buildBroker = sync.OnceValue(func() error { return build(f.broker, "./examples/fakebroker/cmd") })
+	f.env, f.installKgen = withPath(gitrepo.Isolated(t, os.Environ()), filepath.Join(dir, "bin")), buildKgen
 	if isPublished(t, root) {
 		f.publishWorkingTree(t)
 	}
 
-	setup := newReader(t, f, "setup.md")
+	setup := newReader(t, f, "tutorial.md")
 	script := blockWith(t, setup.page, "go mod init")
-	setup.chooseDirectory(script)
+	setup.prepare(script)
 	setup.apply(block{language: "sh", text: script})
 	f.module = setup.module
 	return f
@@ -58,7 +59,7 @@ func (f *fixtures) publishWorkingTree(t *testing.T) {
 	m := newMachine(t, repository)
 	m.serve(repository, testVersion)
 
-	install := blockWith(t, "setup.md", "go install")
+	install := blockWith(t, "standalone.md", "go install")
 	f.env = withPath(m.env, filepath.Join(m.home, "bin"))
 	f.installKgen = sync.OnceValue(func() error {
 		_, err := m.try(".", install)
@@ -73,9 +74,9 @@ func withPath(env []string, dir string) []string {
 
 // build builds a program of the checkout. Because it replaces the user's bin/kgen, it does as make does,
 // and omits the revision only if git refuses to read the checkout.
-func (f *fixtures) build(output, pkg string) error {
-	args := []string{"-C", f.root, "build", "-o", output}
-	if err := exec.Command("go", "-C", f.root, "list", "-find", pkg).Run(); err != nil {
+func build(output, pkg string) error {
+	args := []string{"-C", root, "build", "-o", output}
+	if err := exec.Command("go", "-C", root, "list", "-find", pkg).Run(); err != nil {
 		args = append(args, "-buildvcs=false")
 	}
 

@@ -42,7 +42,8 @@ func newMachine(t *testing.T, host string) *machine {
 		"GOENV="+filepath.Join(home, "goenv"), "GOMODCACHE="+filepath.Join(home, "modules"), "GOCACHE="+buildCache,
 		"GOPROXY="+proxies, "GOBIN="+filepath.Join(home, "bin"),
 		"GOPRIVATE=", "GONOPROXY=", "GOSUMDB=off", "GOWORK=", "GOFLAGS=-trimpath -modcacherw", "GOTOOLCHAIN=local",
-		"GIT_ALLOW_PROTOCOL=file:https", "GIT_CONFIG_COUNT=1",
+		// Git reads only files. The go command then counts no address as secure, even one that git maps to a file.
+		"GIT_ALLOW_PROTOCOL=file", "GOINSECURE=git.example.com", "GIT_CONFIG_COUNT=1",
 		"GIT_CONFIG_KEY_0=url."+gitrepo.FileURL(host)+"/.insteadOf", "GIT_CONFIG_VALUE_0=https://git.example.com/",
 	)}
 }

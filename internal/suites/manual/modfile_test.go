@@ -15,7 +15,7 @@ func TestModfileWithClone(t *testing.T) {
 		t.Skip("runs bash and the go command")
 	}
 	if isPublished(t, root) {
-		t.Skip("setup.md no longer uses a clone")
+		t.Skip("templates.md no longer uses a clone")
 	}
 	t.Parallel()
 
@@ -23,7 +23,7 @@ func TestModfileWithClone(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	setup := strings.Replace(blockWith(t, "setup.md", "cp go.mod kgen.mod"), "clone=../kgen", "clone='"+clone+"'", 1)
+	setup := strings.Replace(blockWith(t, "templates.md", "cp go.mod kgen.mod"), "clone=../kgen", "clone='"+clone+"'", 1)
 	m := newLocalMachine(t)
 	m.env = append(m.env, "GOARCH=") // go generate runs the tools that it builds
 	followModfile(t, m, clone, setup)

@@ -30,7 +30,7 @@ func newMachineWithRelease(t *testing.T) *machine {
 	return m
 }
 
-// TestToolsDownloadLittle logs the sizes that the README and generating.md quote.
+// TestToolsDownloadLittle logs the sizes that the README and performance.md quote.
 func TestToolsDownloadLittle(t *testing.T) {
 	if os.Getenv("KGEN_ALL") != "1" {
 		t.Skip("make releasecheck runs this test")
@@ -111,8 +111,6 @@ func TestToolsWorkFromAGitHost(t *testing.T) {
 	host := t.TempDir()
 	commit := gitrepo.Publish(t, root, filepath.Join(host, "team", "kgen.git"))
 	m := newMachine(t, host)
-	// Git reads only files. The go command then counts no address as secure, even one that git maps to a file.
-	m.env = append(m.env, "GIT_ALLOW_PROTOCOL=file", "GOINSECURE=git.example.com")
 
 	m.run(".", blockWith(t, "ci.md", "GOPRIVATE=")+"mkdir app && go -C app mod init example.com/app")
 	m.run("app", blockWith(t, "ci.md", "go mod edit -replace")+"go tool kgen init wire -only Heartbeat")

@@ -15,11 +15,11 @@ import (
 )
 
 func schemaWorkflow(t *testing.T) string {
-	return blockWith(t, "upstream.md", "name: Update the schemas")
+	return blockWith(t, workflowsPage, "name: Update the schemas")
 }
 
 // schemaLogin returns the step that gives that workflow access to a private repository.
-func schemaLogin(t *testing.T) string { return blockWith(t, "upstream.md", "secrets.") }
+func schemaLogin(t *testing.T) string { return blockWith(t, workflowsPage, "secrets.SCHEMAS_TOKEN") }
 
 // provideUpstream creates a stand-in for Kafka's repository, with a release for each of the jars.
 // It returns the variables to append to env so that git uses the stand-in.
@@ -93,7 +93,7 @@ func TestSchemaWorkflow(t *testing.T) {
 	}
 	skipWithout(t, "sh")
 
-	r := newReader(t, newFixtures(t), "upstream.md")
+	r := newReader(t, newFixtures(t), workflowsPage)
 	const setup = `go tool kgen pull upstream 4.0.0
 		go tool kgen init wire -schemas upstream -only Produce
 		git init -q && git add -A && git commit -qm one
