@@ -43,7 +43,7 @@ func newFixtures(t *testing.T) *fixtures {
 	}
 
 	setup := newReader(t, f, "tutorial.md")
-	script := blockWith(t, setup.page, "go mod init")
+	script := blockWith(t, setup.page, "mod init")
 	setup.prepare(script)
 	setup.apply(block{language: "sh", text: script})
 	f.module = setup.module
