@@ -30,8 +30,10 @@
 // "kgen-inspect help COMMAND" describes a command or a topic, and
 // "kgen-inspect help all" prints all of the help.
 //
-// The pages that the help names, such as docs/reference/limits.md, are in kgen's repository:
-// https://github.com/kgen-go/kgen
+// The pages that the help names, such as docs/tutorial.md, are in kgen's source.
+// In a module that requires kgen, this command prints that directory:
+//
+//	go list -m -f "{{.Dir}}" github.com/kgen-go/kgen
 //
 // Exit codes:
 //
@@ -166,19 +168,10 @@
 //
 // Flags:
 //
-//	-accept LIST
-//	    treat some schema errors as warnings. LIST selects them by rule ID
-//	    or by level. The default level, "releases", accepts only the errors
-//	    that occur in Kafka's own schemas; see "kgen-inspect help schemas"
-//	-color auto|always|never
-//	    when to use color; auto requires a terminal, and honors NO_COLOR and
-//	    TERM=dumb (default auto)
 //	-format text|json|html
 //	    output format; html requires -summary (default text)
 //	-frame
 //	    the input is a whole frame: size, header and body
-//	-full
-//	    do not truncate long arrays and strings
 //	-header
 //	    the input has a header before the body
 //	-in auto|raw|hex|base64|dump|numbers|literal
@@ -190,15 +183,8 @@
 //	    broker's data directory
 //	-message NAME
 //	    decode the body of message NAME (default: detect request frames)
-//	-overlay LIST
-//	    read replacement schemas from the files or directories in LIST. Each
-//	    one replaces the schema that has the same file name
 //	-pcap FILE
 //	    list the calls in the packet capture FILE (pcap or pcapng)
-//	-schemas LIST
-//	    read a separate set of schemas from each directory, archive or other
-//	    source in the comma-separated LIST; may be repeated (default: all
-//	    built-in sets)
 //	-show-secrets
 //	    print the passwords, tokens, secret configs and unknown tagged
 //	    fields in captured calls, instead of hiding them
@@ -214,6 +200,10 @@
 //	    log segment
 //	-version N
 //	    decode version N (default: from the request header or the prefix)
+//
+// Flags as in layout:
+//
+//	-accept, -color, -full, -overlay, -schemas
 //
 // # Encode messages from JSON
 //
@@ -237,31 +227,21 @@
 //
 // Flags:
 //
-//	-accept LIST
-//	    treat some schema errors as warnings. LIST selects them by rule ID
-//	    or by level. The default level, "releases", accepts only the errors
-//	    that occur in Kafka's own schemas; see "kgen-inspect help schemas"
 //	-format hex|raw|base64
 //	    output format (default hex)
 //	-frame
 //	    write a whole frame: size, header and body
 //	-header
 //	    write a header before the body
-//	-history
-//	    add the versions that Kafka 4 dropped from APIs that still exist,
-//	    such as Produce 0-2 and Fetch 0-3
 //	-message NAME
 //	    the input is the body of message NAME (default: the output of decode
 //	    -format json)
-//	-overlay LIST
-//	    read replacement schemas from the files or directories in LIST. Each
-//	    one replaces the schema that has the same file name
-//	-schemas LIST
-//	    read a separate set of schemas from each directory, archive or other
-//	    source in the comma-separated LIST; may be repeated (default: all
-//	    built-in sets)
 //	-version N
 //	    encode version N (default: the latest stable one)
+//
+// Flags as in layout:
+//
+//	-accept, -history, -overlay, -schemas
 //
 // # Forward clients to brokers and print the calls
 //
@@ -295,39 +275,28 @@
 //
 // Flags:
 //
-//	-accept LIST
-//	    treat some schema errors as warnings. LIST selects them by rule ID
-//	    or by level. The default level, "releases", accepts only the errors
-//	    that occur in Kafka's own schemas; see "kgen-inspect help schemas"
-//	-color auto|always|never
-//	    when to use color; auto requires a terminal, and honors NO_COLOR and
-//	    TERM=dumb (default auto)
 //	-format text|json
 //	    output format (default text)
-//	-full
-//	    do not truncate long arrays and strings
 //	-listen ADDRESS
 //	    listen for clients on ADDRESS; further brokers get the next port
 //	    numbers (default localhost:19092)
 //	-only LIST
 //	    print only the APIs in the comma-separated LIST; all calls are still
 //	    forwarded
-//	-overlay LIST
-//	    read replacement schemas from the files or directories in LIST. Each
-//	    one replaces the schema that has the same file name
-//	-schemas LIST
-//	    read a separate set of schemas from each directory, archive or other
-//	    source in the comma-separated LIST; may be repeated (default: all
-//	    built-in sets)
-//	-show-secrets
-//	    print the passwords, tokens, secret configs and unknown tagged
-//	    fields in captured calls, instead of hiding them
 //	-to ADDRESS
 //	    forward to the broker at ADDRESS
 //	-v
 //	    print the fields of each message
 //	-write FILE
 //	    record all traffic in the pcapng FILE
+//
+// Flags as in layout:
+//
+//	-accept, -color, -full, -overlay, -schemas
+//
+// Flags as in decode:
+//
+//	-show-secrets
 //
 // # Generate an HTML reference for all messages
 //
@@ -355,25 +324,15 @@
 //
 // Flags:
 //
-//	-accept LIST
-//	    treat some schema errors as warnings. LIST selects them by rule ID
-//	    or by level. The default level, "releases", accepts only the errors
-//	    that occur in Kafka's own schemas; see "kgen-inspect help schemas"
 //	-decoder
 //	    add the in-browser decoder; requires the go command, and the first
 //	    build takes about a minute
-//	-history
-//	    add the versions that Kafka 4 dropped from APIs that still exist,
-//	    such as Produce 0-2 and Fetch 0-3
 //	-out DIR
 //	    write the site to DIR, creating it if necessary
-//	-overlay LIST
-//	    read replacement schemas from the files or directories in LIST. Each
-//	    one replaces the schema that has the same file name
-//	-schemas LIST
-//	    read a separate set of schemas from each directory, archive or other
-//	    source in the comma-separated LIST; may be repeated (default: all
-//	    built-in sets)
+//
+// Flags as in layout:
+//
+//	-accept, -history, -overlay, -schemas
 //
 // # Print a shell completion script
 //
@@ -476,15 +435,15 @@
 //
 // To combine sources, separate them with commas or repeat the flag. Escape a comma in a
 // path with a backslash. The order of the sources does not affect generated code. If two
-// messages have the same name or API key, the commands of kgen-inspect
-// use the first, so list a fork before embedded:kafka.
+// messages have the same name or API key, kgen-inspect uses the first, so list a fork
+// before embedded:kafka.
 //
-// To copy schemas from a remote repository, see "kgen help pull" and docs/guide/upstream.md.
+// To copy schemas from a remote repository, see "kgen help pull".
 //
 // Other sources:
 //
-//	"schemas/Fetch*.json"        a file, or the files that match a pattern;
-//	                             ** matches one level, like *
+//	"schemas/Fetch*.json"        a file, or the files that match a pattern of
+//	                             Go's path.Match; ** matches one level, like *
 //	embedded:headers             only Kafka's headers, to frame a private protocol
 //	embedded:metadata            another built-in set; there is one for each
 //	                             directory under schemas in kgen's source
@@ -496,42 +455,28 @@
 //	                             if only one of its directories has schemas
 //	'fork.zip!protocol'          a directory, file or jar in an archive
 //
-// Patterns have the syntax of Go's path.Match. Unlike in a shell, only ^ negates a
-// character class, and * also matches hidden directories on the way to a file.
-//
-// If a pattern matches *.json files, kgen reads only those, and names the directories,
-// archives and *.jsonc files that it skips. If all its matches are *.jsonc files, kgen
-// reads them all.
-//
-// If a directory or pattern on disk has *.json files, kgen looks for schemas with other
-// names, such as Job.jsonc or Job.txt. It names those that it skips in a note, or in an
-// error if they are overlays. It ignores a hidden file, and a file with Job.json beside it.
-//
 // The quotes keep a shell from expanding a pattern or an exclamation mark. Omit the single
 // quotes in a go:generate directive, because go generate passes them on to kgen.
 //
+// If a directory or a pattern has *.json files, kgen reads only those, and names the other
+// schemas that it skips, such as Job.jsonc. It also reads a pattern that matches only *.jsonc files.
+//
 // In Kafka's source, kgen reads clients/src/main/resources/common/message. In a binary
-// distribution, it reads the kafka-clients jar. It prints what it picked, or lists the
-// candidates if there are several. See docs/reference/limits.md for the maximum sizes.
+// distribution, it reads the kafka-clients jar. See docs/reference/limits.md for the maximum sizes.
 //
 // Schemas in git:
 //
 // To read schemas from a git revision, write the revision, a colon and a path:
 //
-//	main:schemas                 the path schemas in the branch main
+//	main:schemas                 the path schemas in the branch main, from the top
+//	                             of the current repository
+//	main:./schemas               the same, but from the working directory
 //	../kafka/trunk:clients       the path clients in the branch trunk of the
 //	                             repository ../kafka
 //
-// Kgen uses the current repository, unless you put another one before the revision, as in
-// the second example. Write that repository as an absolute path, or begin it with ./ or
-// ../, so that kgen can tell it from a branch name with a slash. The repository may be bare.
-//
-// As in git, the path after the colon starts at the top of the repository. If it begins
-// with ./ or ../, it starts at the working directory instead, or at the directory that you
-// put before the revision. For example, ../kafka/trunk:./clients starts at ../kafka.
-//
-// Kgen follows symbolic links within a revision or an archive, and reads submodules that are
-// checked out. It applies neither git attributes such as export-ignore nor filters such as
+// Write another repository as an absolute path, or begin it with ./ or ../, so that kgen can
+// tell it from a branch name with a slash. Kgen follows symbolic links within a revision, and
+// reads submodules that are checked out. It applies neither git attributes nor filters such as
 // Git LFS.
 //
 // Overlays:
@@ -555,28 +500,22 @@
 //
 // Accepted errors:
 //
-// The -accept flag downgrades some errors to warnings. It takes rule IDs, which
-// "kgen lint -rules" lists, and one of these levels:
+// The -accept flag downgrades some errors to warnings. It takes rule IDs, which end each
+// diagnostic and which "kgen lint -rules" lists, and one of these levels:
 //
 //	none      accept no errors
-//	releases  accept the errors that occur in Kafka's own releases (the default)
+//	releases  accept the errors that occur in Kafka's own releases (the default),
+//	          such as a missing flexibleVersions, which then means "none"
 //	all       also accept unknown keys and values, such as those of a future Kafka;
 //	          kgen ignores them, so the encoding may be wrong
 //
-// A field's entityType says what the field identifies. For example, "topicName" marks the
-// name of a topic, so that a program can find every such name in a message. At the default
-// level, an entityType that kgen does not know is usually only a warning. It is an error if
-// it looks like a mistake for a known type, as "topic" or "sourceTopic" does on a string.
+// No level includes tag-contiguous, which rejects gaps between tag numbers as Kafka's generator
+// does, or the two rules for overlays. To accept those, name them.
 //
-// No level accepts gaps between tag numbers, which kgen encodes correctly but Kafka's
-// generator rejects. To accept them, name the rule tag-contiguous. The two rules for
-// overlays must be named too.
-//
-// The errors in Kafka's releases, which the default level accepts, are these:
-//
-//   - A message lacks flexibleVersions. Kgen assumes "none".
-//   - A tagged struct lacks versions. Kgen uses its taggedVersions.
-//   - A field that is not a struct has an empty list of fields.
-//   - Extra closing brackets follow the schema.
-//   - A header lacks a version that a message needs.
+// A field's entityType says what the field identifies, as "topicName" does. An unknown
+// entityType does not affect the bytes, so it is usually a warning. It is an error if it looks
+// like a typo of a known type, as "topic" does. It is also an error if it mentions a topic, a
+// group or a transaction on a string, bytes or a struct, as "sourceTopic" does, because a proxy
+// that rewrites such names would skip the field. To accept both, name the rule unknown-entity.
+// At the level none, every unknown entityType is an error.
 package main
