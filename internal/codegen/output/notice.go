@@ -9,11 +9,13 @@ package output
 
 import (
 	"go/ast"
+	"go/build/constraint"
 	"go/format"
 	"go/parser"
 	"go/token"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -21,7 +23,7 @@ import (
 // In a Go file, a notice that consists of Go comments keeps its markers and is formatted as
 // by gofmt. Its directives become text, except for build constraints.
 func Below(notice, name string, content []byte) []byte {
-	notice = strings.TrimSpace(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(notice))
+	notice = cleanNotice(notice)
 
 	if ext := filepath.Ext(name); ext == ".go" {
 		notice = goComment(notice)
@@ -29,6 +31,18 @@ func Below(notice, name string, content []byte) []byte {
 		notice = otherComment(notice, ext)
 	}
 	return append([]byte(notice+"\n"), content...)
+}
+
+// LosesConstraint reports whether a notice is plain text with a //go:build line, which [Below] would turn into text.
+func LosesConstraint(notice string) bool {
+	notice = cleanNotice(notice)
+	_, groups := parseComments(notice)
+	return groups == nil && slices.ContainsFunc(strings.Split(notice, "\n"), constraint.IsGoBuild)
+}
+
+// cleanNotice returns notice with line feeds as its line endings, and without white space around it.
+func cleanNotice(notice string) string {
+	return strings.TrimSpace(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(notice))
 }
 
 // goComment returns notice as the comment of a Go file.
