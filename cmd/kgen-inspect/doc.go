@@ -33,7 +33,7 @@
 // The pages that the help names, such as docs/tutorial.md, are in kgen's source.
 // In a module that requires kgen, this command prints that directory:
 //
-//	go list -m -f "{{.Dir}}" github.com/kgen-go/kgen
+//	go list -m -mod=readonly -f "{{.Dir}}" github.com/kgen-go/kgen
 //
 // Exit codes:
 //
@@ -512,10 +512,7 @@
 // No level includes tag-contiguous, which rejects gaps between tag numbers as Kafka's generator
 // does, or the two rules for overlays. To accept those, name them.
 //
-// A field's entityType says what the field identifies, as "topicName" does. An unknown
-// entityType does not affect the bytes, so it is usually a warning. It is an error if it looks
-// like a typo of a known type, as "topic" does. It is also an error if it mentions a topic, a
-// group or a transaction on a string, bytes or a struct, as "sourceTopic" does, because a proxy
-// that rewrites such names would skip the field. To accept both, name the rule unknown-entity.
-// At the level none, every unknown entityType is an error.
+// A field's entityType says what the field identifies, as "topicName" does. At the default
+// level, an unknown entityType is usually only a warning; docs/reference/schema-language.md
+// has the exceptions.
 package main

@@ -71,7 +71,7 @@ func (t *Tool) PrintOverview(w io.Writer) error {
 The pages that the help names, such as docs/tutorial.md, are in kgen's source.
 In a module that requires kgen, this command prints that directory:
 
-	go list -m -f "{{.Dir}}" github.com/kgen-go/kgen
+	go list -m -mod=readonly -f "{{.Dir}}" github.com/kgen-go/kgen
 
 `))
 	b.WriteString(t.Notes)
