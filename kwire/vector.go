@@ -3,8 +3,9 @@ package kwire
 import "github.com/kgen-go/kgen/kwire/internal/vector"
 
 // A Vector is scratch space for encoding messages without copying their large bytes
-// fields. Pass it to the method EncodeBuffers of a message, to RequestBuffers or
-// ResponseBuffers of its package, or to [FrameBuffers]. They return a list of buffers
+// fields. For a body, pass it to the method EncodeBuffers, which a message has if it contains
+// bytes or records fields. For a frame with any message, pass it to RequestBuffers or
+// ResponseBuffers of its package, or to [FrameBuffers]. They all return a list of buffers
 // that references each untagged bytes or records field of 512 bytes or more, so do not
 // change those fields until you have written the list.
 //
