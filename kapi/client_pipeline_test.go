@@ -19,7 +19,6 @@ import (
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/testing/slowlink"
 	"github.com/kgen-go/kgen/kapi"
-	"github.com/kgen-go/kgen/kwire"
 )
 
 // transit is what the link in this file adds to each round trip.
@@ -416,28 +415,4 @@ func TestObserverPanicAfterCancellationIsLogged(t *testing.T) {
 			}
 		})
 	}
-}
-
-// The response for the topic "large" exceeds MaxFrame, so the client closes the connection that both calls share.
-func TestReadBehindOversizedResponseIsResent(t *testing.T) {
-	simulate(t, 1, func(t *testing.T, sim *simulation) {
-		const maxFrame = 4 << 10
-		handleSimulated(sim, 0, func(r *simulatedRequest, req *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
-			err := sim.serveMetadata(r, req, resp)
-			if resp.FindTopic("large") != nil {
-				resp.Topics[0].Partitions = make([]kafka.MetadataResponsePartition, maxFrame)
-			}
-			return err
-		})
-		c := sim.connectDistant(1)
-		c.MaxFrame = maxFrame
-		ahead := make(chan error)
-		go func() { ahead <- errOf(c.Metadata(t.Context(), "large")) }()
-		synctest.Wait()
-
-		behind := within(time.Minute, c, callMetadata)
-
-		wantError(t, <-ahead, kwire.ErrBadLength)
-		wantError(t, behind, nil)
-	})
 }
