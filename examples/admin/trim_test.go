@@ -22,7 +22,7 @@ func TestTrim(t *testing.T) {
 		"one partition":        {"orders:1,1 billing", "orders-1: starts at 2\n", "", []int64{0, 2}},
 		"partly committed":     {"orders billing starting", keptSecond + "orders-0: starts at 5\n", "", []int64{5, 0}},
 		"misspelled group":     {"orders billing shiping", keptFirst + keptSecond, "", []int64{0, 0}},
-		"flag as a group":      {"orders billing --dry-run", keptFirst + keptSecond, "", []int64{0, 0}},
+		"flag as a group":      {"orders billing --dry-run", "", "usage: admin", []int64{0, 0}},
 		"commit beyond an end": {"orders billing ahead", "", "orders-1 ends at 10", []int64{0, 0}},
 		"unknown topic":        {"ordres billing", "", "UNKNOWN_TOPIC_OR_PARTITION", []int64{0, 0}},
 		"unknown partition":    {"orders:0,2 billing", "", `no partition "2"`, []int64{0, 0}},
