@@ -55,9 +55,7 @@ func read(w io.Writer, file string) error {
 		fmt.Fprintf(w, "%d %s %s\n", record.Offset, record.Key, record.Value)
 	}
 
-	// The loop ends without an error at a batch that extends past the end of the data, so one
-	// corrupt length can hide all later records. records.Iterate would not tell you. If a running
-	// broker is still writing the last batch, read the file again.
+	// The loop ends without an error at an incomplete batch. records.Iterate cannot report one.
 	if unread := reader.Partial().Bytes; unread > 0 {
 		return fmt.Errorf("cannot read the last %d of %d bytes: a batch is truncated, or its length is corrupt", unread, len(segment))
 	}
