@@ -103,6 +103,26 @@ func TestGatewayHandlersServeOnlyWhomBrokerServes(t *testing.T) {
 	wantHangUp(t, alice)
 }
 
+// Decoding many elements takes a share of the budget, which a stranger must not hold.
+func TestGatewayDecodesManyElementsOnlyForWhomBrokerServes(t *testing.T) {
+	r := newGatewayRig(t)
+	r.broker.SASL = usersWithPassword("alice")
+	kapi.Handle(&r.broker.Server, func(*header, *kafka.DescribeGroupsRequest, *kafka.DescribeGroupsResponse) error { return nil })
+	r.server.MaxElements = 10_000
+	r.start()
+	groups := func(n int) *kafka.DescribeGroupsRequest {
+		return &kafka.DescribeGroupsRequest{Groups: make([]string, n)}
+	}
+
+	resp := must(kapi.Do(must(r.open(loginOf("alice"))), groups(10_000)))
+	_, anonymous := kapi.Do(r.dial(), groups(10_001)) // decoding it to the end would report MaxElements
+
+	if len(resp.Groups) != 10_000 || anonymous == nil {
+		t.Errorf("alice got %d groups, and an anonymous client %v", len(resp.Groups), anonymous)
+	}
+	r.log.want(t, "the broker does not serve the client")
+}
+
 // Kafka ends a session even if the client's version cannot tell it the lifetime. It answers a
 // SaslAuthenticate outside an exchange with an error, but keeps the connection and the session.
 func TestGatewayHandlersEndWithBrokersSession(t *testing.T) {
