@@ -147,7 +147,9 @@
 // -show-secrets. It also hides bytes that may contain those: unknown tagged fields, the raw
 // form of forwarded requests and of the metadata log, and all strings and bytes of a
 // malformed message that has secret fields. JSON has {"redacted":true} in their place, which
-// encode rejects. Any other input is printed whole.
+// encode rejects. If a message without secret fields is malformed outside its tagged fields,
+// -v prints the rest of it in hex, including any tagged fields. Input other than a capture is
+// printed whole.
 //
 // Files of a broker:
 //

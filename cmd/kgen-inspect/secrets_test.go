@@ -140,6 +140,7 @@ func TestMalformedCallsHideSecrets(t *testing.T) {
 	response := describeConfigs(password, "01")
 	resource := func(config string) string { return request(33, 0, "00000001"+"04"+str("1")+"00000001"+config) }
 	beforeMark := strings.Index(response[1], inHex(password)) + len(inHex(password))
+	unsortedTags := "02" + "6300" + "62" + fmt.Sprintf("%02x", len(password)) + inHex(password)
 	for name, call := range map[string][]string{
 		"too_long":    {request(36, 1, "000000ff"+inHex(password))},
 		"too_short":   {request(36, 1, "00000000"+inHex(password))},
@@ -149,6 +150,11 @@ func TestMalformedCallsHideSecrets(t *testing.T) {
 		"in_a_name":         {resource(str("ssl.key.password"+password) + "00")},
 		"in_a_name_and_end": {resource(str("ssl.key.password"+password) + "ffff" + "00" + "00")},
 		"in_an_unknown_tag": {request(36, 2, "01"+"00"+fmt.Sprintf("%02x", len(password))+inHex(password))},
+
+		// A fault in a list of tagged fields leaves the rest of it unread.
+		"unsorted_body_tags":   {heartbeatWithTags(noTags, unsortedTags)},
+		"unsorted_header_tags": {heartbeatWithTags(unsortedTags, noTags)},
+		"tag_too_long":         {heartbeatWithTags(noTags, "01"+"63"+"20"+inHex(password))},
 	} {
 		t.Run(name, func(t *testing.T) {
 			heartbeat := "> " + sized("000c000000000006"+str("me")+str("g")+"00000000"+str("")) + "\n"
@@ -211,6 +217,16 @@ func TestHarmlessCallsStayWhole(t *testing.T) {
 				t.Errorf("encode prints %s%s, want %s", got, stderr, frames)
 			}
 		})
+	}
+}
+
+func TestHarmlessMalformedCallShowsUnreadBytes(t *testing.T) {
+	tooLongGroup := request(12, 4, noTags+"7f"+"c0ffee")
+	valid := "> " + sized(heartbeatWithTags(noTags, noTags)) + "\n< " + sized("00000007"+noTags+"00000000"+"0000"+noTags) + "\n"
+	path := captureOf(t, valid+"> "+sized(tooLongGroup)+"\n")
+
+	if text, stderr, _ := runHere("decode", "-v", path); !strings.Contains(text, "unread = c0ffee") {
+		t.Errorf("the unread bytes are missing:\n%s%s", text, stderr)
 	}
 }
 

@@ -86,6 +86,7 @@ func (r *reader) tags(t *model.Struct, s *value.Struct) {
 			previous = number
 		}
 	})
+	r.failedInTags = r.fault != nil
 }
 
 // tag reads a tagged field and returns its number, which must be greater than

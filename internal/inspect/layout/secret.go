@@ -17,7 +17,7 @@ import (
 // Whether the value of a configuration is secret depends on fields that may follow it,
 // so the reader collects suspects, and decides at the end of each struct.
 // In a malformed message, a wrong length can move a secret into any field, so all strings and bytes are hidden.
-// Unknown tagged fields are always hidden; see unknownTag.
+// Unknown tagged fields are hidden in any message, and so is all that follows a fault in a list of tagged fields.
 
 // A suspect is a value that is hidden if it turns out to be secret.
 type suspect struct {
@@ -163,9 +163,9 @@ func (r *reader) hidesData() bool {
 	return hides
 }
 
-// unreadText formats bytes of m that were not decoded. m may be nil.
-func (r *reader) unreadText(m *model.Message, data []byte) string {
-	if r.opts.HideSecrets && m != nil && mayHoldSecret(m) {
+// unreadText formats the bytes that from, which is r or its child, has not decoded.
+func (r *reader) unreadText(from *reader, data []byte) string {
+	if r.opts.HideSecrets && (from.failedInTags || from.message != nil && mayHoldSecret(from.message)) {
 		r.redacted = true
 		return secret.Placeholder
 	}
