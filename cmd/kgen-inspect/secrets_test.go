@@ -155,6 +155,7 @@ func TestMalformedCallsHideSecrets(t *testing.T) {
 		"unsorted_body_tags":   {heartbeatWithTags(noTags, unsortedTags)},
 		"unsorted_header_tags": {heartbeatWithTags(unsortedTags, noTags)},
 		"tag_too_long":         {heartbeatWithTags(noTags, "01"+"63"+"20"+inHex(password))},
+		"too_many_tags":        {heartbeatWithTags(noTags, "7f"+unsortedTags[2:])},
 	} {
 		t.Run(name, func(t *testing.T) {
 			heartbeat := "> " + sized("000c000000000006"+str("me")+str("g")+"00000000"+str("")) + "\n"

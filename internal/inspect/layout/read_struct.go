@@ -39,8 +39,11 @@ func (r *reader) structure(t *model.Struct) *value.Struct {
 // tags reads the tagged fields at the end of a struct of type t. It stores
 // their values in s, unless that is nil.
 func (r *reader) tags(t *model.Struct, s *value.Struct) {
+	if r.fault != nil {
+		return
+	}
 	outer := r.category
-	defer func() { r.category = outer }()
+	defer func() { r.category, r.failedInTags = outer, r.fault != nil }()
 	r.category = TaggedFields
 
 	about := "number of tagged fields in this struct"
@@ -86,7 +89,6 @@ func (r *reader) tags(t *model.Struct, s *value.Struct) {
 			previous = number
 		}
 	})
-	r.failedInTags = r.fault != nil
 }
 
 // tag reads a tagged field and returns its number, which must be greater than
