@@ -33,11 +33,17 @@ func Below(notice, name string, content []byte) []byte {
 	return append([]byte(notice+"\n"), content...)
 }
 
-// LosesConstraint reports whether a notice is plain text with a //go:build line, which [Below] would turn into text.
+// LosesConstraint reports whether [Below] would turn the //go:build line of a notice into text,
+// as it does in plain text and inside a block comment.
 func LosesConstraint(notice string) bool {
 	notice = cleanNotice(notice)
-	_, groups := parseComments(notice)
-	return groups == nil && slices.ContainsFunc(strings.Split(notice, "\n"), constraint.IsGoBuild)
+	return hasGoBuildLine(notice) && !hasGoBuildLine(goComment(notice))
+}
+
+func hasGoBuildLine(text string) bool {
+	return slices.ContainsFunc(strings.Split(text, "\n"), func(line string) bool {
+		return constraint.IsGoBuild(strings.TrimSpace(line))
+	})
 }
 
 // cleanNotice returns notice with line feeds as its line endings, and without white space around it.
