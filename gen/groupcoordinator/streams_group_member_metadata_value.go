@@ -132,7 +132,7 @@ func (m *StreamsGroupMemberMetadataValue) SetDefaults() {
 }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *StreamsGroupMemberMetadataValue) LogValue() codec.LogValue { return codec.Log(m) }
+func (m StreamsGroupMemberMetadataValue) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // GetUserEndpoint returns UserEndpoint, or its defaults if it or m is nil.
 func (m *StreamsGroupMemberMetadataValue) GetUserEndpoint() (s StreamsGroupMemberMetadataValueEndpoint) {
@@ -210,6 +210,9 @@ func (m StreamsGroupMemberMetadataValueKeyValue) Format(f codec.FormatState, ver
 	type fields StreamsGroupMemberMetadataValueKeyValue
 	codec.Format(f, verb, "StreamsGroupMemberMetadataValueKeyValue", fields(m))
 }
+
+// LogValue returns m without its secrets, for package slog.
+func (m StreamsGroupMemberMetadataValueKeyValue) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // encode appends m to b, and records the first error in e.
 func (m *StreamsGroupMemberMetadataValue) encode(e *codec.Encoder, b []byte, version int16) []byte {

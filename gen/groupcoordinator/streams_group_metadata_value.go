@@ -111,7 +111,7 @@ func (m *StreamsGroupMetadataValue) SetDefaults() {
 }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *StreamsGroupMetadataValue) LogValue() codec.LogValue { return codec.Log(m) }
+func (m StreamsGroupMetadataValue) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupMetadataValue) Encode(dst []byte, version int16) ([]byte, error) {
@@ -167,6 +167,11 @@ func (m *StreamsGroupMetadataValueLastAssignmentConfig) SetDefaults() {
 func (m StreamsGroupMetadataValueLastAssignmentConfig) Format(f codec.FormatState, verb rune) {
 	type fields StreamsGroupMetadataValueLastAssignmentConfig
 	codec.Format(f, verb, "StreamsGroupMetadataValueLastAssignmentConfig", fields(m))
+}
+
+// LogValue returns m without its secrets, for package slog.
+func (m StreamsGroupMetadataValueLastAssignmentConfig) LogValue() codec.LogValue {
+	return codec.Log(&m)
 }
 
 // encode appends m to b, and records the first error in e.

@@ -152,7 +152,7 @@ func (*StreamsGroupTopologyValue) Info() kwire.Info { return streamsGroupTopolog
 func (m *StreamsGroupTopologyValue) SetDefaults() { *m = StreamsGroupTopologyValue{} }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *StreamsGroupTopologyValue) LogValue() codec.LogValue { return codec.Log(m) }
+func (m StreamsGroupTopologyValue) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupTopologyValue) Encode(dst []byte, version int16) ([]byte, error) {
@@ -204,6 +204,9 @@ func (m *StreamsGroupTopologyValueSubtopology) SetDefaults() {
 	*m = StreamsGroupTopologyValueSubtopology{}
 }
 
+// LogValue returns m without its secrets, for package slog.
+func (m StreamsGroupTopologyValueSubtopology) LogValue() codec.LogValue { return codec.Log(&m) }
+
 // NewStreamsGroupTopologyValueCopartitionGroup returns a
 // StreamsGroupTopologyValueCopartitionGroup with all fields set to their
 // defaults.
@@ -233,6 +236,9 @@ func (m StreamsGroupTopologyValueTopicConfig) Format(f codec.FormatState, verb r
 	codec.Format(f, verb, "StreamsGroupTopologyValueTopicConfig", fields(m))
 }
 
+// LogValue returns m without its secrets, for package slog.
+func (m StreamsGroupTopologyValueTopicConfig) LogValue() codec.LogValue { return codec.Log(&m) }
+
 // NewStreamsGroupTopologyValueTopicInfo returns a
 // StreamsGroupTopologyValueTopicInfo with all fields set to their defaults.
 func NewStreamsGroupTopologyValueTopicInfo() *StreamsGroupTopologyValueTopicInfo {
@@ -241,6 +247,9 @@ func NewStreamsGroupTopologyValueTopicInfo() *StreamsGroupTopologyValueTopicInfo
 
 // SetDefaults sets all fields to their defaults.
 func (m *StreamsGroupTopologyValueTopicInfo) SetDefaults() { *m = StreamsGroupTopologyValueTopicInfo{} }
+
+// LogValue returns m without its secrets, for package slog.
+func (m StreamsGroupTopologyValueTopicInfo) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // streamsGroupTopologyValueSlabs batches the allocations of nested slices. See
 // [codec.Slab].

@@ -108,7 +108,7 @@ func (*AlterConfigsRequest) Info() kwire.Info { return alterConfigsRequestInfo }
 func (m *AlterConfigsRequest) SetDefaults() { *m = AlterConfigsRequest{} }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *AlterConfigsRequest) LogValue() codec.LogValue { return codec.Log(m) }
+func (m AlterConfigsRequest) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // FindResource returns the first element of Resources with the given key, or
 // nil if there is none. It uses linear search.
@@ -173,6 +173,9 @@ func NewAlterConfigsRequestResource() *AlterConfigsRequestResource {
 // SetDefaults sets all fields to their defaults.
 func (m *AlterConfigsRequestResource) SetDefaults() { *m = AlterConfigsRequestResource{} }
 
+// LogValue returns m without its secrets, for package slog.
+func (m AlterConfigsRequestResource) LogValue() codec.LogValue { return codec.Log(&m) }
+
 // FindConfig returns the first element of Configs with the given key, or nil
 // if there is none. It uses linear search.
 func (m *AlterConfigsRequestResource) FindConfig(name string) *AlterConfigsRequestAlterableConfig {
@@ -204,6 +207,9 @@ func (m AlterConfigsRequestAlterableConfig) Format(f codec.FormatState, verb run
 	type fields AlterConfigsRequestAlterableConfig
 	codec.Format(f, verb, "AlterConfigsRequestAlterableConfig", fields(m))
 }
+
+// LogValue returns m without its secrets, for package slog.
+func (m AlterConfigsRequestAlterableConfig) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // alterConfigsRequestSlabs batches the allocations of nested slices. See
 // [codec.Slab].

@@ -105,7 +105,7 @@ func (*AlterUserScramCredentialsRequest) Info() kwire.Info {
 func (m *AlterUserScramCredentialsRequest) SetDefaults() { *m = AlterUserScramCredentialsRequest{} }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *AlterUserScramCredentialsRequest) LogValue() codec.LogValue { return codec.Log(m) }
+func (m AlterUserScramCredentialsRequest) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // NewResponse returns the response to this request: an
 // AlterUserScramCredentialsResponse with all fields set to their defaults.
@@ -190,6 +190,11 @@ func (m *AlterUserScramCredentialsRequestScramCredentialUpsertion) SetDefaults()
 func (m AlterUserScramCredentialsRequestScramCredentialUpsertion) Format(f codec.FormatState, verb rune) {
 	type fields AlterUserScramCredentialsRequestScramCredentialUpsertion
 	codec.Format(f, verb, "AlterUserScramCredentialsRequestScramCredentialUpsertion", fields(m))
+}
+
+// LogValue returns m without its secrets, for package slog.
+func (m AlterUserScramCredentialsRequestScramCredentialUpsertion) LogValue() codec.LogValue {
+	return codec.Log(&m)
 }
 
 // encode appends m to b, and records the first error in e.

@@ -164,7 +164,7 @@ func (m *CreateTopicsRequest) SetDefaults() {
 }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *CreateTopicsRequest) LogValue() codec.LogValue { return codec.Log(m) }
+func (m CreateTopicsRequest) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // FindTopic returns the first element of Topics with the given key, or nil if
 // there is none. It uses linear search.
@@ -229,6 +229,9 @@ func NewCreateTopicsRequestCreatableTopic() *CreateTopicsRequestCreatableTopic {
 // SetDefaults sets all fields to their defaults.
 func (m *CreateTopicsRequestCreatableTopic) SetDefaults() { *m = CreateTopicsRequestCreatableTopic{} }
 
+// LogValue returns m without its secrets, for package slog.
+func (m CreateTopicsRequestCreatableTopic) LogValue() codec.LogValue { return codec.Log(&m) }
+
 // FindAssignment returns the first element of Assignments with the given key,
 // or nil if there is none. It uses linear search.
 func (m *CreateTopicsRequestCreatableTopic) FindAssignment(partitionIndex int32) *CreateTopicsRequestCreatableReplicaAssignment {
@@ -284,6 +287,9 @@ func (m CreateTopicsRequestCreatableTopicConfig) Format(f codec.FormatState, ver
 	type fields CreateTopicsRequestCreatableTopicConfig
 	codec.Format(f, verb, "CreateTopicsRequestCreatableTopicConfig", fields(m))
 }
+
+// LogValue returns m without its secrets, for package slog.
+func (m CreateTopicsRequestCreatableTopicConfig) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // createTopicsRequestSlabs batches the allocations of nested slices. See
 // [codec.Slab].

@@ -252,6 +252,9 @@ func (m *CreateTopicsResponseCreatableTopicResult) SetDefaults() {
 	}
 }
 
+// LogValue returns m without its secrets, for package slog.
+func (m CreateTopicsResponseCreatableTopicResult) LogValue() codec.LogValue { return codec.Log(&m) }
+
 // NewCreateTopicsResponseCreatableTopicConfigs returns a
 // CreateTopicsResponseCreatableTopicConfigs with all fields set to their
 // defaults.
@@ -274,6 +277,9 @@ func (m CreateTopicsResponseCreatableTopicConfigs) Format(f codec.FormatState, v
 	type fields CreateTopicsResponseCreatableTopicConfigs
 	codec.Format(f, verb, "CreateTopicsResponseCreatableTopicConfigs", fields(m))
 }
+
+// LogValue returns m without its secrets, for package slog.
+func (m CreateTopicsResponseCreatableTopicConfigs) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // createTopicsResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].

@@ -244,6 +244,9 @@ func (m *DescribeConfigsResponseResult) SetDefaults() {
 	}
 }
 
+// LogValue returns m without its secrets, for package slog.
+func (m DescribeConfigsResponseResult) LogValue() codec.LogValue { return codec.Log(&m) }
+
 // NewDescribeConfigsResponseResourceResult returns a
 // DescribeConfigsResponseResourceResult with all fields set to their defaults.
 func NewDescribeConfigsResponseResourceResult() *DescribeConfigsResponseResourceResult {
@@ -267,6 +270,9 @@ func (m DescribeConfigsResponseResourceResult) Format(f codec.FormatState, verb 
 	codec.Format(f, verb, "DescribeConfigsResponseResourceResult", fields(m))
 }
 
+// LogValue returns m without its secrets, for package slog.
+func (m DescribeConfigsResponseResourceResult) LogValue() codec.LogValue { return codec.Log(&m) }
+
 // NewDescribeConfigsResponseSynonym returns a DescribeConfigsResponseSynonym
 // with all fields set to their defaults.
 func NewDescribeConfigsResponseSynonym() *DescribeConfigsResponseSynonym {
@@ -287,6 +293,9 @@ func (m DescribeConfigsResponseSynonym) Format(f codec.FormatState, verb rune) {
 	type fields DescribeConfigsResponseSynonym
 	codec.Format(f, verb, "DescribeConfigsResponseSynonym", fields(m))
 }
+
+// LogValue returns m without its secrets, for package slog.
+func (m DescribeConfigsResponseSynonym) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // describeConfigsResponseSlabs batches the allocations of nested slices. See
 // [codec.Slab].

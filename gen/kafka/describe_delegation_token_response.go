@@ -207,6 +207,11 @@ func (m DescribeDelegationTokenResponseDescribedDelegationToken) Format(f codec.
 	codec.Format(f, verb, "DescribeDelegationTokenResponseDescribedDelegationToken", fields(m))
 }
 
+// LogValue returns m without its secrets, for package slog.
+func (m DescribeDelegationTokenResponseDescribedDelegationToken) LogValue() codec.LogValue {
+	return codec.Log(&m)
+}
+
 // NewDescribeDelegationTokenResponseDescribedDelegationTokenRenewer returns a
 // DescribeDelegationTokenResponseDescribedDelegationTokenRenewer with all
 // fields set to their defaults.

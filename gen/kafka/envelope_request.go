@@ -72,7 +72,7 @@ func (m EnvelopeRequest) Format(f codec.FormatState, verb rune) {
 }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *EnvelopeRequest) LogValue() codec.LogValue { return codec.Log(m) }
+func (m EnvelopeRequest) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // NewResponse returns the response to this request: an EnvelopeResponse with
 // all fields set to their defaults.

@@ -66,7 +66,7 @@ func (m ExpireDelegationTokenRequest) Format(f codec.FormatState, verb rune) {
 }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *ExpireDelegationTokenRequest) LogValue() codec.LogValue { return codec.Log(m) }
+func (m ExpireDelegationTokenRequest) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // NewResponse returns the response to this request: an
 // ExpireDelegationTokenResponse with all fields set to their defaults.

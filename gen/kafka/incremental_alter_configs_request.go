@@ -114,7 +114,7 @@ func (*IncrementalAlterConfigsRequest) Info() kwire.Info { return incrementalAlt
 func (m *IncrementalAlterConfigsRequest) SetDefaults() { *m = IncrementalAlterConfigsRequest{} }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *IncrementalAlterConfigsRequest) LogValue() codec.LogValue { return codec.Log(m) }
+func (m IncrementalAlterConfigsRequest) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // FindResource returns the first element of Resources with the given key, or
 // nil if there is none. It uses linear search.
@@ -184,6 +184,11 @@ func (m *IncrementalAlterConfigsRequestAlterConfigsResource) SetDefaults() {
 	*m = IncrementalAlterConfigsRequestAlterConfigsResource{}
 }
 
+// LogValue returns m without its secrets, for package slog.
+func (m IncrementalAlterConfigsRequestAlterConfigsResource) LogValue() codec.LogValue {
+	return codec.Log(&m)
+}
+
 // FindConfig returns the first element of Configs with the given key, or nil
 // if there is none. It uses linear search.
 func (m *IncrementalAlterConfigsRequestAlterConfigsResource) FindConfig(name string, configOperation int8) *IncrementalAlterConfigsRequestAlterableConfig {
@@ -215,6 +220,11 @@ func (m *IncrementalAlterConfigsRequestAlterableConfig) SetDefaults() {
 func (m IncrementalAlterConfigsRequestAlterableConfig) Format(f codec.FormatState, verb rune) {
 	type fields IncrementalAlterConfigsRequestAlterableConfig
 	codec.Format(f, verb, "IncrementalAlterConfigsRequestAlterableConfig", fields(m))
+}
+
+// LogValue returns m without its secrets, for package slog.
+func (m IncrementalAlterConfigsRequestAlterableConfig) LogValue() codec.LogValue {
+	return codec.Log(&m)
 }
 
 // incrementalAlterConfigsRequestSlabs batches the allocations of nested

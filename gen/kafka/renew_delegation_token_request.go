@@ -65,7 +65,7 @@ func (m RenewDelegationTokenRequest) Format(f codec.FormatState, verb rune) {
 }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *RenewDelegationTokenRequest) LogValue() codec.LogValue { return codec.Log(m) }
+func (m RenewDelegationTokenRequest) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // NewResponse returns the response to this request: a
 // RenewDelegationTokenResponse with all fields set to their defaults.

@@ -55,7 +55,7 @@ func (m SaslAuthenticateRequest) Format(f codec.FormatState, verb rune) {
 }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *SaslAuthenticateRequest) LogValue() codec.LogValue { return codec.Log(m) }
+func (m SaslAuthenticateRequest) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // NewResponse returns the response to this request: a SaslAuthenticateResponse
 // with all fields set to their defaults.

@@ -364,7 +364,7 @@ func (m *StreamsGroupHeartbeatRequest) SetDefaults() {
 }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *StreamsGroupHeartbeatRequest) LogValue() codec.LogValue { return codec.Log(m) }
+func (m StreamsGroupHeartbeatRequest) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // GetTopology returns Topology, or its defaults if it or m is nil.
 func (m *StreamsGroupHeartbeatRequest) GetTopology() (s StreamsGroupHeartbeatRequestTopology) {
@@ -440,6 +440,9 @@ func (m *StreamsGroupHeartbeatRequestTopology) SetDefaults() {
 	*m = StreamsGroupHeartbeatRequestTopology{}
 }
 
+// LogValue returns m without its secrets, for package slog.
+func (m *StreamsGroupHeartbeatRequestTopology) LogValue() codec.LogValue { return codec.Log(m) }
+
 // NewStreamsGroupHeartbeatRequestSubtopology returns a
 // StreamsGroupHeartbeatRequestSubtopology with all fields set to their
 // defaults.
@@ -451,6 +454,9 @@ func NewStreamsGroupHeartbeatRequestSubtopology() *StreamsGroupHeartbeatRequestS
 func (m *StreamsGroupHeartbeatRequestSubtopology) SetDefaults() {
 	*m = StreamsGroupHeartbeatRequestSubtopology{}
 }
+
+// LogValue returns m without its secrets, for package slog.
+func (m StreamsGroupHeartbeatRequestSubtopology) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // NewStreamsGroupHeartbeatRequestCopartitionGroup returns a
 // StreamsGroupHeartbeatRequestCopartitionGroup with all fields set to their
@@ -481,6 +487,9 @@ func (m StreamsGroupHeartbeatRequestKeyValue) Format(f codec.FormatState, verb r
 	codec.Format(f, verb, "StreamsGroupHeartbeatRequestKeyValue", fields(m))
 }
 
+// LogValue returns m without its secrets, for package slog.
+func (m StreamsGroupHeartbeatRequestKeyValue) LogValue() codec.LogValue { return codec.Log(&m) }
+
 // NewStreamsGroupHeartbeatRequestTopicInfo returns a
 // StreamsGroupHeartbeatRequestTopicInfo with all fields set to their defaults.
 func NewStreamsGroupHeartbeatRequestTopicInfo() *StreamsGroupHeartbeatRequestTopicInfo {
@@ -491,6 +500,9 @@ func NewStreamsGroupHeartbeatRequestTopicInfo() *StreamsGroupHeartbeatRequestTop
 func (m *StreamsGroupHeartbeatRequestTopicInfo) SetDefaults() {
 	*m = StreamsGroupHeartbeatRequestTopicInfo{}
 }
+
+// LogValue returns m without its secrets, for package slog.
+func (m StreamsGroupHeartbeatRequestTopicInfo) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // NewStreamsGroupHeartbeatRequestEndpoint returns a
 // StreamsGroupHeartbeatRequestEndpoint with all fields set to their defaults.

@@ -73,7 +73,7 @@ func (m ConfigRecord) Format(f codec.FormatState, verb rune) {
 }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *ConfigRecord) LogValue() codec.LogValue { return codec.Log(m) }
+func (m ConfigRecord) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *ConfigRecord) Encode(dst []byte, version int16) ([]byte, error) {

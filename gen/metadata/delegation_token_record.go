@@ -76,7 +76,7 @@ func (m DelegationTokenRecord) Format(f codec.FormatState, verb rune) {
 }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *DelegationTokenRecord) LogValue() codec.LogValue { return codec.Log(m) }
+func (m DelegationTokenRecord) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DelegationTokenRecord) Encode(dst []byte, version int16) ([]byte, error) {

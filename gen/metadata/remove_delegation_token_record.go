@@ -49,7 +49,7 @@ func (m RemoveDelegationTokenRecord) Format(f codec.FormatState, verb rune) {
 }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *RemoveDelegationTokenRecord) LogValue() codec.LogValue { return codec.Log(m) }
+func (m RemoveDelegationTokenRecord) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *RemoveDelegationTokenRecord) Encode(dst []byte, version int16) ([]byte, error) {

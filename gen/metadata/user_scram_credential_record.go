@@ -74,7 +74,7 @@ func (m UserScramCredentialRecord) Format(f codec.FormatState, verb rune) {
 }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *UserScramCredentialRecord) LogValue() codec.LogValue { return codec.Log(m) }
+func (m UserScramCredentialRecord) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *UserScramCredentialRecord) Encode(dst []byte, version int16) ([]byte, error) {

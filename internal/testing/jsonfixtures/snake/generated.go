@@ -2041,6 +2041,9 @@ func (m *StreamsGroupDescribeResponseDescribedGroup) SetDefaults() {
 	}
 }
 
+// LogValue returns m without its secrets, for package slog.
+func (m StreamsGroupDescribeResponseDescribedGroup) LogValue() codec.LogValue { return codec.Log(&m) }
+
 // GetTopology returns Topology, or its defaults if it or m is nil.
 func (m *StreamsGroupDescribeResponseDescribedGroup) GetTopology() (s StreamsGroupDescribeResponseTopology) {
 	if m != nil && m.Topology != nil {
@@ -2071,6 +2074,9 @@ func (m *StreamsGroupDescribeResponseTopology) SetDefaults() {
 	*m = StreamsGroupDescribeResponseTopology{}
 }
 
+// LogValue returns m without its secrets, for package slog.
+func (m *StreamsGroupDescribeResponseTopology) LogValue() codec.LogValue { return codec.Log(m) }
+
 // NewStreamsGroupDescribeResponseSubtopology returns a
 // StreamsGroupDescribeResponseSubtopology with all fields set to their
 // defaults.
@@ -2083,6 +2089,9 @@ func (m *StreamsGroupDescribeResponseSubtopology) SetDefaults() {
 	*m = StreamsGroupDescribeResponseSubtopology{}
 }
 
+// LogValue returns m without its secrets, for package slog.
+func (m StreamsGroupDescribeResponseSubtopology) LogValue() codec.LogValue { return codec.Log(&m) }
+
 // NewStreamsGroupDescribeResponseMember returns a
 // StreamsGroupDescribeResponseMember with all fields set to their defaults.
 func NewStreamsGroupDescribeResponseMember() *StreamsGroupDescribeResponseMember {
@@ -2091,6 +2100,9 @@ func NewStreamsGroupDescribeResponseMember() *StreamsGroupDescribeResponseMember
 
 // SetDefaults sets all fields to their defaults.
 func (m *StreamsGroupDescribeResponseMember) SetDefaults() { *m = StreamsGroupDescribeResponseMember{} }
+
+// LogValue returns m without its secrets, for package slog.
+func (m StreamsGroupDescribeResponseMember) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // GetUserEndpoint returns UserEndpoint, or its defaults if it or m is nil.
 func (m *StreamsGroupDescribeResponseMember) GetUserEndpoint() (s StreamsGroupDescribeResponseEndpoint) {
@@ -2164,6 +2176,9 @@ func (m StreamsGroupDescribeResponseKeyValue) Format(f codec.FormatState, verb r
 	codec.Format(f, verb, "StreamsGroupDescribeResponseKeyValue", fields(m))
 }
 
+// LogValue returns m without its secrets, for package slog.
+func (m StreamsGroupDescribeResponseKeyValue) LogValue() codec.LogValue { return codec.Log(&m) }
+
 // NewStreamsGroupDescribeResponseTopicInfo returns a
 // StreamsGroupDescribeResponseTopicInfo with all fields set to their defaults.
 func NewStreamsGroupDescribeResponseTopicInfo() *StreamsGroupDescribeResponseTopicInfo {
@@ -2174,6 +2189,9 @@ func NewStreamsGroupDescribeResponseTopicInfo() *StreamsGroupDescribeResponseTop
 func (m *StreamsGroupDescribeResponseTopicInfo) SetDefaults() {
 	*m = StreamsGroupDescribeResponseTopicInfo{}
 }
+
+// LogValue returns m without its secrets, for package slog.
+func (m StreamsGroupDescribeResponseTopicInfo) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // NewStreamsGroupDescribeResponseTopologyDescription returns a
 // StreamsGroupDescribeResponseTopologyDescription with all fields set to their
