@@ -37,8 +37,8 @@ func TestProduced(t *testing.T) {
 		result := produce(t, c, topic, data)
 		codes[result.ErrorCode]++
 		if code, err := records.CheckProduce(data); code != result.ErrorCode {
-			t.Errorf("%v:\nthe broker returns %v %v\nkgen returns %v, %v\n%x",
-				changes, result.ErrorCode, result.ErrorMessage, code, err, data[:min(len(data), 300)])
+			t.Errorf("%v:\nthe broker returns %v %q\nkgen returns %v, %v\n%x",
+				changes, result.ErrorCode, result.ErrorMessage.Value, code, err, data[:min(len(data), 300)])
 		}
 	}
 

@@ -86,5 +86,5 @@ func manageWithEmptyOwnerType(c *client) string {
 func authenticationMessage(c *client) string {
 	fresh := c.connectWithoutSASL(c.addr)
 	call(fresh, &kafka.SaslHandshakeRequest{Mechanism: "PLAIN"})
-	return call(fresh, &kafka.SaslAuthenticateRequest{AuthBytes: []byte("\x00alice\x00secret")}).ErrorMessage.String()
+	return quoted(call(fresh, &kafka.SaslAuthenticateRequest{AuthBytes: []byte("\x00alice\x00secret")}).ErrorMessage)
 }

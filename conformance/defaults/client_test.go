@@ -241,3 +241,11 @@ func fails(code kerror.Code, response func(c *client, set bool) kwire.Message) t
 	run := func(c *client, set bool) string { return firstCode(response(c, set)).String() }
 	return trial{run: run, harmful: code.String(), control: kerror.None.String()}
 }
+
+// quoted returns s in quotes, or null without them.
+func quoted(s kwire.NullString) string {
+	if !s.Valid {
+		return "null"
+	}
+	return fmt.Sprintf("%q", s.Value)
+}

@@ -69,7 +69,7 @@ func alterConfigs(c *client, set bool) string {
 	call(c, req)
 
 	c.settle()
-	return c.config(kenum.ConfigResourceTypeTopic, tp.name, oneDayRetention.Name).String()
+	return quoted(c.config(kenum.ConfigResourceTypeTopic, tp.name, oneDayRetention.Name))
 }
 
 func alterCleanupPolicy(c *client, set bool) string {
@@ -79,7 +79,7 @@ func alterCleanupPolicy(c *client, set bool) string {
 		value = "compact"
 	}
 	c.setConfig(kenum.ConfigResourceTypeTopic, tp.name, "cleanup.policy", value)
-	return c.config(kenum.ConfigResourceTypeTopic, tp.name, "cleanup.policy").String()
+	return quoted(c.config(kenum.ConfigResourceTypeTopic, tp.name, "cleanup.policy"))
 }
 
 func replaceCleanupPolicy(c *client, set bool) string {
@@ -95,7 +95,7 @@ func replaceCleanupPolicy(c *client, set bool) string {
 	call(c, req)
 
 	c.settle()
-	return c.config(kenum.ConfigResourceTypeTopic, tp.name, config.Name).String()
+	return quoted(c.config(kenum.ConfigResourceTypeTopic, tp.name, config.Name))
 }
 
 func createWithCleanupPolicy(c *client, set bool) string {
@@ -104,7 +104,7 @@ func createWithCleanupPolicy(c *client, set bool) string {
 	if set {
 		config.Value = kwire.StringOf("compact")
 	}
-	return c.config(kenum.ConfigResourceTypeTopic, c.newTopic(*config).name, config.Name).String()
+	return quoted(c.config(kenum.ConfigResourceTypeTopic, c.newTopic(*config).name, config.Name))
 }
 
 func describeBroker(c *client, set bool) bool {

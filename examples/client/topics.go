@@ -2,7 +2,6 @@ package client
 
 import (
 	"errors"
-	"fmt"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kwire"
@@ -116,7 +115,7 @@ func (c *Client) DeleteTopic(name string) error {
 		return err
 	}
 	if len(resp.Responses) != 1 || resp.Responses[0].Name.Value != name {
-		return fmt.Errorf("%w: %+v", errMissing, resp)
+		return errMissing
 	}
 	return resp.Responses[0].ErrorCode.Err()
 }

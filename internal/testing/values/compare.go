@@ -119,8 +119,16 @@ func (c *comparer) value(got reflect.Value, want any, path string) {
 func (c *comparer) nullString(got kwire.NullString, want any, path string) {
 	text, isText := want.(string)
 	if expected := (kwire.NullString{Value: text, Valid: isText}); got != expected {
-		c.differ(path, "got %v, want %v", got, expected)
+		c.differ(path, "got %s, want %s", quoted(got), quoted(expected))
 	}
+}
+
+// quoted returns s in quotes, or null without them.
+func quoted(s kwire.NullString) string {
+	if !s.Valid {
+		return "null"
+	}
+	return fmt.Sprintf("%q", s.Value)
 }
 
 // sameScalar compares booleans, numbers, strings or UUIDs.
