@@ -12,6 +12,7 @@ import (
 
 	"github.com/kgen-go/kgen/conformance/internal/cluster"
 	"github.com/kgen-go/kgen/examples/client"
+	"github.com/kgen-go/kgen/internal/testing/strictclient"
 	"github.com/kgen-go/kgen/kapi"
 )
 
@@ -45,12 +46,7 @@ func theBroker(t *testing.T) broker {
 
 func (b broker) dial(t *testing.T) *client.Client {
 	t.Helper()
-	c, err := client.Dial(t.Context(), b.Addr, "kgen")
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { c.Close() })
-	return c
+	return strictclient.Dial(t, b.Addr)
 }
 
 func (b broker) connect(t *testing.T) *kapi.Cluster {

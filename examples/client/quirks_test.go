@@ -1,6 +1,7 @@
 package client_test
 
 import (
+	"errors"
 	"net"
 	"testing"
 
@@ -27,7 +28,8 @@ func TestNegotiatesDespiteMalformedResponse(t *testing.T) {
 	for name, frames := range map[string][]string{
 		"count of one byte":       {shortCount, validOffer},
 		"nothing after the code":  {onlyCode, validOffer},
-		"byte after the response": {shortCount, extraByte},
+		"byte after the response": {validRejection, extraByte},
+		"both":                    {shortCount, extraByte},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := replaying(t, frames...)
@@ -43,9 +45,12 @@ func TestNegotiatesDespiteMalformedResponse(t *testing.T) {
 	}
 }
 
-func TestStaysStrictAfterValidRejection(t *testing.T) {
-	if _, err := replaying(t, validRejection, extraByte).APIVersions(); err == nil {
-		t.Error("APIVersions() accepts a byte after the response")
+func TestRejectsExtraByteWithoutFlags(t *testing.T) {
+	c := replaying(t, validRejection, extraByte)
+	c.Flags = 0
+
+	if _, err := c.APIVersions(); !errors.Is(err, kwire.ErrTrailingBytes) {
+		t.Errorf("APIVersions() = %v, want an error for the byte after the response", err)
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/kgen-go/kgen/examples/client"
 	"github.com/kgen-go/kgen/examples/server"
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/strictclient"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
@@ -61,11 +62,7 @@ func TestNewerClient(t *testing.T) {
 }
 
 func TestErrors(t *testing.T) {
-	c, err := client.Dial(t.Context(), serve(t, "t"), "test")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer c.Close()
+	c := strictclient.Dial(t, serve(t, "t"))
 
 	if _, err := c.Metadata("missing"); !errors.Is(err, kerror.UnknownTopicOrPartition.Err()) {
 		t.Errorf("metadata of an unknown topic: %v", err)

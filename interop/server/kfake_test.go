@@ -7,6 +7,7 @@ import (
 
 	"github.com/kgen-go/kgen/examples/client"
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/strictclient"
 )
 
 // The client in examples/client must work with kfake, franz-go's fake broker,
@@ -17,11 +18,7 @@ func TestKfake(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer cluster.Close()
-	c, err := client.Dial(t.Context(), cluster.ListenAddrs()[0], "kgen")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer c.Close()
+	c := strictclient.Dial(t, cluster.ListenAddrs()[0])
 
 	exchange(t, c, []kafka.Key{
 		kafka.KeyApiVersions,

@@ -20,6 +20,7 @@ import (
 	"github.com/kgen-go/kgen/examples/client"
 	"github.com/kgen-go/kgen/examples/server"
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/strictclient"
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
@@ -197,11 +198,7 @@ func TestKafkaGo(t *testing.T) {
 // server must receive every request that the client sends.
 func TestExampleClient(t *testing.T) {
 	s, addr := serve(t)
-	c, err := client.Dial(t.Context(), addr, "kgen")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer c.Close()
+	c := strictclient.Dial(t, addr)
 
 	exchange(t, c, []kafka.Key{
 		kafka.KeyApiVersions,
