@@ -79,3 +79,47 @@ func TestMessageOfEachErrorCode(t *testing.T) {
 		})
 	}
 }
+
+func TestErrorsYieldsResultInBothFormsOnce(t *testing.T) {
+	const denied, loading = kerror.TopicAuthorizationFailed, kerror.CoordinatorLoadInProgress
+	offsets := func(legacy kerror.Code, listed ...kerror.Code) kwire.Message {
+		resp := kafka.NewOffsetFetchResponse()
+		kwire.Add(&kwire.Add(&resp.Topics).Partitions).ErrorCode = legacy
+		for _, code := range listed {
+			group := kwire.Add(&resp.Groups)
+			kwire.Add(&kwire.Add(&group.Topics).Partitions).ErrorCode = code
+		}
+		return resp
+	}
+	const inLegacy, inList = "Topics[0].Partitions[0].ErrorCode", "Groups[0].Topics[0].Partitions[0].ErrorCode"
+
+	for name, test := range map[string]struct {
+		resp kwire.Message
+		want []string
+	}{
+		"partition":         {offsets(denied, denied), []string{inList}},
+		"only legacy":       {offsets(denied), []string{inLegacy}},
+		"success in list":   {offsets(denied, kerror.None), []string{inLegacy}},
+		"different failure": {offsets(denied, loading), []string{inLegacy, inList}},
+		"several results":   {offsets(denied, denied, kerror.None), []string{inLegacy, inList}},
+		"coordinator": {
+			&kafka.FindCoordinatorResponse{ErrorCode: loading, Coordinators: []kafka.FindCoordinatorResponseCoordinator{{ErrorCode: loading}}},
+			[]string{"Coordinators[0].ErrorCode"},
+		},
+		"one version has both codes": {
+			&kafka.LeaveGroupResponse{ErrorCode: loading, Members: []kafka.LeaveGroupResponseMemberResponse{{ErrorCode: loading}}},
+			[]string{"ErrorCode", "Members[0].ErrorCode"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var got []string
+			for e := range kreflect.Errors(test.resp) {
+				got = append(got, e.Path)
+			}
+
+			if diff := cmp.Diff(test.want, got); diff != "" {
+				t.Errorf("paths (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
