@@ -547,3 +547,27 @@ func TestPartialString(t *testing.T) {
 		}
 	}
 }
+
+func TestKeptBatchesStayDistinct(t *testing.T) {
+	var data []byte
+	for _, value := range []string{"a", "b", "c"} {
+		data = append(data, buildWith(t, Gzip, []Record{{Value: []byte(value)}})...)
+	}
+
+	var kept []*Batch
+	for batch, err := range NewReader(data, nil).Batches() {
+		if err != nil {
+			t.Fatal(err)
+		}
+		kept = append(kept, batch)
+	}
+
+	got := ""
+	for _, batch := range kept {
+		rec, _ := firstOf(t, batch.Records())
+		got += string(rec.Value)
+	}
+	if got != "abc" {
+		t.Errorf("the kept batches have the values %q, want abc", got)
+	}
+}
