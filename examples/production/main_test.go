@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -12,10 +11,10 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
@@ -34,30 +33,64 @@ func TestRecordsSurviveARestart(t *testing.T) {
 		cluster := must(p.config.Connect(t.Context()))
 
 		offset, err := cluster.Produce(t.Context(), topicName, 0, twoRecords)
+		oldest, fetchErr := cluster.Reader(topicName, 0).Fetch(t.Context(), 0)
 		cluster.Close()
 		p.stop()
 
 		if offset != want || err != nil {
 			t.Errorf("Produce() = %d, %v, want offset %d", offset, err, want)
 		}
+		if got := offsetsIn(t, oldest); !slices.Equal(got, []int64{0, 1}) || fetchErr != nil {
+			t.Errorf("Fetch() = offsets %v, %v, want 0 and 1", got, fetchErr)
+		}
 	}
 
-	const headerSize = 61 // the client adds its producer ID there
-	last := must(os.ReadFile(filepath.Join(dir, "00000000000000000002-00000000000000000004.batch")))
-	if files := must(os.ReadDir(dir)); len(files) != 2 || !bytes.HasSuffix(last, twoRecords[headerSize:]) {
-		t.Errorf("the directory has %v, and the last batch is %x", files, last)
-	}
 	if got, want := stored.String(), `{"alice": 4}`; got != want {
 		t.Errorf("the metric is %s, want %s", got, want)
 	}
 }
 
-func TestFailedWriteIsRetriable(t *testing.T) {
-	dir := filepath.Join(t.TempDir(), "data")
-	p := start(t, dir)
-	os.Remove(dir)
+func TestBatchResentAfterARestartIsStoredOnce(t *testing.T) {
+	dir := t.TempDir()
+	for range 2 {
+		p := start(t, dir)
+		conn := p.open(t)
 
-	resp := must(kapi.DoContext(t.Context(), p.open(t), produceRequest()))
+		for _, sequence := range []int32{0, 2} {
+			resp := must(kapi.DoContext(t.Context(), conn, produceRequest(numbered(sequence))))
+			if r := resp.Responses[0].PartitionResponses[0]; r.BaseOffset != int64(sequence) || r.ErrorCode != kerror.None {
+				t.Errorf("got offset %d and %v, want offset %d", r.BaseOffset, r.ErrorCode, sequence)
+			}
+		}
+		p.stop()
+
+		if end := p.storage.view().end(); end != 4 {
+			t.Errorf("the log has %d records, want 4", end)
+		}
+	}
+}
+
+func TestProducerIDsDifferAfterARestart(t *testing.T) {
+	dir := t.TempDir()
+	var ids [2]int64
+	for i := range ids {
+		p := start(t, dir)
+		ids[i] = must(kapi.DoContext(t.Context(), p.open(t), kafka.NewInitProducerIdRequest())).ProducerId
+		p.stop()
+	}
+
+	if ids[0] == ids[1] || min(ids[0], ids[1]) < 0 {
+		t.Errorf("got the IDs %v", ids)
+	}
+}
+
+func TestFailedWriteIsRetriableAndEndsTheProgram(t *testing.T) {
+	p, errDisk := start(t, t.TempDir()), errors.New("disk on fire")
+	p.setSync(func(*os.File) error { return errDisk })
+	p.wantErr = errDisk
+
+	resp := must(kapi.DoContext(t.Context(), p.open(t), produceRequest(twoRecords)))
+	<-p.stopping
 
 	if err := kapi.Err(resp); !errors.Is(err, kerror.NotLeaderOrFollower.Err()) {
 		t.Errorf("got the error %v, want NOT_LEADER_OR_FOLLOWER", err)
@@ -88,26 +121,24 @@ func TestConnectionOverTheLimitIsClosed(t *testing.T) {
 }
 
 func TestShutdownLetsARunningWriteFinish(t *testing.T) {
-	dir := t.TempDir()
-	p := start(t, dir)
+	p := start(t, t.TempDir())
 	idle, busy, result := p.open(t), p.open(t), make(chan error)
-	p.storage.mu.Lock() // holds up the commit
+	flushing, release := make(chan struct{}), make(chan struct{})
+	p.setSync(func(*os.File) error { close(flushing); <-release; return nil })
 	go func() {
-		resp, err := kapi.DoContext(t.Context(), busy, produceRequest())
+		resp, err := kapi.DoContext(t.Context(), busy, produceRequest(twoRecords))
 		if err == nil {
 			err = kapi.Err(resp)
 		}
 		result <- err
 	}()
-	for len(must(os.ReadDir(dir))) == 0 {
-		time.Sleep(time.Millisecond)
-	}
+	<-flushing
 
 	go p.stop()
 	for err := error(nil); err == nil; { // until the shutdown has started
 		_, err = kapi.DoContext(t.Context(), idle, kafka.NewMetadataRequest())
 	}
-	p.storage.mu.Unlock()
+	close(release)
 
 	if err := <-result; err != nil {
 		t.Errorf("Produce failed: %v", err)
@@ -116,7 +147,7 @@ func TestShutdownLetsARunningWriteFinish(t *testing.T) {
 
 func TestUnreachableAddressIsNotAdvertised(t *testing.T) {
 	for _, addr := range []string{":9093", "0.0.0.0:9093", "[::]:9093", "localhost:0"} {
-		if _, err := newBroker(t.TempDir(), addr); err == nil {
+		if _, err := newBroker(new(kapi.Server), addr, t.TempDir(), 0); err == nil {
 			t.Errorf("the server would advertise %s", addr)
 		}
 	}
@@ -135,9 +166,10 @@ func TestAccountsNeedADecoy(t *testing.T) {
 
 // A program is a running server.
 type program struct {
+	*broker
 	addr    string
 	config  kapi.Config
-	storage *storage
+	wantErr error // from serve
 	logFile string
 	stop    func()
 }
@@ -151,28 +183,34 @@ func start(t *testing.T, dir string) *program {
 	certified.Close()
 	clients := must(tls.Listen("tcp", "127.0.0.1:0", &tls.Config{Certificates: certified.TLS.Certificates}))
 	addr := clients.Addr().String()
-	b := must(newBroker(dir, addr))
 	users := map[string]kapi.Credential{"alice": kapi.NewCredential("pear")}
-	server := newServer(b, accounts{Users: users, Decoy: kapi.NewCredential("decoy")})
+	server := newServer(accounts{Users: users, Decoy: kapi.NewCredential("decoy")})
+	p := &program{broker: must(newBroker(server, addr, dir, 0)), addr: addr, logFile: logFile.Name()}
 
 	ctx, cancel := context.WithCancel(context.Background())
 	stopped := make(chan error)
-	go func() { stopped <- serve(ctx, server, clients) }()
-	stop := sync.OnceFunc(func() {
+	go func() { stopped <- p.serve(ctx, clients) }()
+	p.stop = sync.OnceFunc(func() {
 		cancel()
-		if err := <-stopped; err != nil {
-			t.Errorf("serve() = %v", err)
+		if err := <-stopped; !errors.Is(err, p.wantErr) {
+			t.Errorf("serve() = %v, want %v", err, p.wantErr)
 		}
 	})
-	t.Cleanup(stop)
+	t.Cleanup(p.stop)
 
-	config := kapi.Config{
+	p.config = kapi.Config{
 		Addrs:    []string{addr},
 		ClientID: "test",
 		TLS:      &tls.Config{RootCAs: certified.Client().Transport.(*http.Transport).TLSClientConfig.RootCAs},
 		SASL:     kapi.SASL{Mechanism: "SCRAM-SHA-512", User: "alice", Password: "pear"},
 	}
-	return &program{addr: addr, config: config, storage: b.storage, logFile: logFile.Name(), stop: stop}
+	return p
+}
+
+func (b *broker) setSync(f func(*os.File) error) {
+	b.storage.flushing.Lock()
+	defer b.storage.flushing.Unlock()
+	b.storage.syncFile = f
 }
 
 func (p *program) open(t *testing.T) *kapi.Conn {
@@ -190,12 +228,35 @@ func (p *program) wantLog(t *testing.T, want string) {
 	}
 }
 
-func produceRequest() *kafka.ProduceRequest {
+// numbered returns two records of an idempotent producer.
+func numbered(sequence int32) []byte {
+	batch := headerOf(twoRecords)
+	batch.ProducerID, batch.ProducerEpoch, batch.BaseSequence = 7, 0, sequence
+	return must(batch.AppendTo(nil))
+}
+
+func headerOf(batch []byte) *records.Batch {
+	header, _, err := records.ReadBatch(batch, nil)
+	return must(&header, err)
+}
+
+func offsetsIn(t *testing.T, batches []byte) (offsets []int64) {
+	t.Helper()
+	for record, err := range records.Iterate(batches, nil) {
+		if err != nil {
+			t.Fatal(err)
+		}
+		offsets = append(offsets, record.Offset)
+	}
+	return offsets
+}
+
+func produceRequest(batch []byte) *kafka.ProduceRequest {
 	req := kafka.NewProduceRequest()
 	req.Acks, req.TimeoutMs = -1, 10_000
 	topic := kwire.Add(&req.TopicData)
 	topic.Name = topicName
-	kwire.Add(&topic.PartitionData).Records = twoRecords
+	kwire.Add(&topic.PartitionData).Records = batch
 	return req
 }
 
