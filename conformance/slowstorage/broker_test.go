@@ -85,7 +85,9 @@ func startBroker(tb testing.TB, s *storage, h handler, f failure) *broker {
 	kapi.Handle(&b.server, b.initProducerID)
 	kapi.Handle(&b.server, b.produce)
 
-	check(tb, b.server.Start("127.0.0.1:0"))
+	if err := b.server.Start("127.0.0.1:0"); err != nil {
+		tb.Fatal(err)
+	}
 	tb.Cleanup(func() { b.server.Close() })
 	return b
 }

@@ -3,6 +3,8 @@ package slowstorage_test
 import (
 	"testing"
 	"time"
+
+	"github.com/kgen-go/kgen/conformance/internal/paced"
 )
 
 // BenchmarkFlushes counts the batches in a flush of 100 ms, with and without kapi.Later.
@@ -10,35 +12,35 @@ import (
 func BenchmarkFlushes(b *testing.B) {
 	loads := []struct {
 		name string
-		load load
+		load paced.Load
 	}{
-		{"1 partition, 25 records a second", load{partitions: 1, records: 150, size: 100, pause: 40 * time.Millisecond}},
-		{"1 partition, 500 records a second", load{partitions: 1, records: 3000, size: 100, pause: 2 * time.Millisecond}},
-		{"8 partitions, 500 records a second", load{partitions: 8, records: 3000, size: 100, pause: 2 * time.Millisecond}},
-		{"8 partitions, 5 MB a second", load{partitions: 8, records: 1500, size: 10_000, pause: 2 * time.Millisecond}},
+		{"1 partition, 25 records a second", paced.Load{Topic: topicName, Partitions: 1, Records: 150, Size: 100, Pause: 40 * time.Millisecond}},
+		{"1 partition, 500 records a second", paced.Load{Topic: topicName, Partitions: 1, Records: 3000, Size: 100, Pause: 2 * time.Millisecond}},
+		{"8 partitions, 500 records a second", paced.Load{Topic: topicName, Partitions: 8, Records: 3000, Size: 100, Pause: 2 * time.Millisecond}},
+		{"8 partitions, 5 MB a second", paced.Load{Topic: topicName, Partitions: 8, Records: 1500, Size: 10_000, Pause: 2 * time.Millisecond}},
 	}
 
-	for _, c := range clients {
+	for _, c := range paced.Clients {
 		for _, l := range loads {
-			b.Run(c.name+"/"+l.name, func(b *testing.B) { compareFlushes(b, c, l.load) })
+			b.Run(c.Name+"/"+l.name, func(b *testing.B) { compareFlushes(b, c, l.load) })
 		}
 	}
 }
 
-func compareFlushes(b *testing.B, c client, l load) {
+func compareFlushes(b *testing.B, c paced.Client, l paced.Load) {
 	noneFail := func(int) int { return 0 }
-	without := newStorage(l.partitions, 100*time.Millisecond, noneFail)
-	with := newStorage(l.partitions, 100*time.Millisecond, noneFail)
+	without := newStorage(l.Partitions, 100*time.Millisecond, noneFail)
+	with := newStorage(l.Partitions, 100*time.Millisecond, noneFail)
 	addrs := []string{
 		startBroker(b, without, blocking, failure{}).addr(),
 		startBroker(b, with, laterWithEarlier, failure{}).addr(),
 	}
 
 	for b.Loop() {
-		reports := c.send(b, l, addrs)
+		reports := c.Send(b, l, addrs)
 		for _, addr := range addrs {
-			if r := reports[addr]; len(r.acknowledged) != l.records {
-				b.Fatalf("%d records were acknowledged, want %d; failures: %q", len(r.acknowledged), l.records, r.failures)
+			if r := reports[addr]; len(r.Acknowledged) != l.Records {
+				b.Fatalf("%d records were acknowledged, want %d; failures: %q", len(r.Acknowledged), l.Records, r.Failures)
 			}
 		}
 	}

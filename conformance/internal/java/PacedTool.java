@@ -10,10 +10,11 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * Sends the same records to several servers, with an idempotent producer for each, and pauses after each
- * record. The keys count from 0, and the partitions take turns. It prints "ADDRESS KEY" for each record
- * that is acknowledged, and "ADDRESS KEY ERROR" for each that fails.
+ * record. The keys count from 0, and the partitions take turns. It prints "ADDRESS KEY OFFSET" for each
+ * record that is acknowledged, and "ADDRESS KEY ERROR" for each that fails.
  *
- * <p>The arguments are TOPIC PARTITIONS RECORDS SIZE PAUSE_MS ADDRESS...
+ * <p>The arguments are TOPIC PARTITIONS RECORDS SIZE PAUSE_MS TIMEOUT_MS USER PASSWORD ADDRESS... TIMEOUT_MS is
+ * that of a request. Unless USER is empty, the producers authenticate with SASL PLAIN.
  */
 public final class PacedTool {
     public static void main(String[] args) throws InterruptedException {
@@ -24,14 +25,14 @@ public final class PacedTool {
         int pauseMs = Integer.parseInt(args[4]);
 
         Map<String, KafkaProducer<String, byte[]>> producers = new LinkedHashMap<>();
-        for (String address : List.of(args).subList(5, args.length)) {
-            producers.put(address, connect(address, topic));
+        for (String address : List.of(args).subList(8, args.length)) {
+            producers.put(address, connect(address, topic, args[5], args[6], args[7]));
         }
 
         for (int key = 0; key < records; key++) {
             var record = new ProducerRecord<>(topic, key % partitions, Integer.toString(key), new byte[size]);
             producers.forEach((address, producer) -> producer.send(record, (metadata, error) ->
-                System.out.println(address + " " + record.key() + (error == null ? "" : " " + error))));
+                System.out.println(address + " " + record.key() + " " + (error == null ? metadata.offset() : error))));
             Thread.sleep(pauseMs);
         }
 
@@ -39,10 +40,17 @@ public final class PacedTool {
         producers.values().forEach(KafkaProducer::close);
     }
 
-    private static KafkaProducer<String, byte[]> connect(String address, String topic) {
+    private static KafkaProducer<String, byte[]> connect(String address, String topic, String timeoutMs, String user, String password) {
         Properties config = new Properties();
         config.put("bootstrap.servers", address);
         config.put("enable.idempotence", "true");
+        config.put("request.timeout.ms", timeoutMs);
+        if (!user.isEmpty()) {
+            config.put("security.protocol", "SASL_PLAINTEXT");
+            config.put("sasl.mechanism", "PLAIN");
+            config.put("sasl.jaas.config", "org.apache.kafka.common.security.plain.PlainLoginModule required username=\""
+                + user + "\" password=\"" + password + "\";");
+        }
         // Long pauses after a failure would gather the records into few batches.
         config.put("retry.backoff.ms", "10");
         config.put("retry.backoff.max.ms", "10");

@@ -1,4 +1,4 @@
-// Package kgencmd builds kgen and kgen-inspect for tests.
+// Package kgencmd builds kgen, kgen-inspect and examples for tests.
 package kgencmd
 
 import (
@@ -13,23 +13,26 @@ import (
 const root = "../.."
 
 // Build builds kgen in a temporary directory of its own, and returns the path of the program.
-func Build(t *testing.T) string { return build(t, "kgen") }
+func Build(t *testing.T) string { return build(t, "./cmd/kgen") }
 
 // BuildInspect is like [Build] for kgen-inspect.
-func BuildInspect(t *testing.T) string { return build(t, "kgen-inspect") }
+func BuildInspect(t *testing.T) string { return build(t, "./cmd/kgen-inspect") }
 
-func build(t *testing.T, name string) string {
+// BuildExample is like [Build] for a program in examples.
+func BuildExample(t *testing.T, name string) string { return build(t, "./examples/"+name) }
+
+func build(t *testing.T, dir string) string {
 	t.Helper()
-	path := filepath.Join(t.TempDir(), name)
+	path := filepath.Join(t.TempDir(), filepath.Base(dir))
 	if runtime.GOOS == "windows" {
 		path += ".exe"
 	}
 
 	// Without -buildvcs=false, the build fails if git refuses to read the checkout.
 	// Linking without symbols is faster.
-	cmd := exec.Command("go", "-C", root, "build", "-buildvcs=false", "-ldflags=-s -w", "-o", path, "./cmd/"+name)
+	cmd := exec.Command("go", "-C", root, "build", "-buildvcs=false", "-ldflags=-s -w", "-o", path, dir)
 	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Fatalf("building %s: %v\n%s", name, err, out)
+		t.Fatalf("building %s: %v\n%s", dir, err, out)
 	}
 	return path
 }

@@ -1,7 +1,10 @@
-package slowstorage_test
+// Package paced sends numbered records at a given rate, with the idempotent producers of Kafka,
+// librdkafka and franz-go.
+package paced
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"os/exec"
@@ -12,48 +15,61 @@ import (
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/sasl/plain"
 
 	"github.com/kgen-go/kgen/conformance/internal/cluster"
 	"github.com/kgen-go/kgen/conformance/internal/java"
 	"github.com/kgen-go/kgen/conformance/internal/python"
 )
 
-// A load is what a producer sends. The keys count from 0, and the partitions take turns.
-type load struct {
-	partitions int
-	records    int
-	size       int           // of each value
-	pause      time.Duration // after each record
+// A Load is what a producer sends. The keys count from 0, and the partitions take turns.
+type Load struct {
+	Topic      string
+	Partitions int
+	Records    int
+	Size       int           // of each value
+	Pause      time.Duration // after each record
+
+	Timeout        time.Duration // after which the producer gives up on a connection; zero means 30 seconds
+	User, Password string        // for SASL PLAIN, unless User is empty
 }
 
-// A report is what a producer has told its application.
-type report struct {
-	acknowledged []int    // keys
-	failures     []string // a key and its error
+func (l Load) timeout() time.Duration { return cmp.Or(l.Timeout, 30*time.Second) }
+
+// A Report is what a producer has told its application.
+type Report struct {
+	Acknowledged []int    // keys
+	Offsets      []int64  // of those records
+	Failures     []string // a key and its error
 }
 
-// A client sends a load to several brokers at once, with an idempotent producer for each.
+func (r *Report) acknowledge(key int, offset int64) {
+	r.Acknowledged, r.Offsets = append(r.Acknowledged, key), append(r.Offsets, offset)
+}
+
+// A Client sends a load to several brokers at once, with an idempotent producer for each.
 // It returns the reports by address.
-type client struct {
-	name string
-	send func(tb testing.TB, l load, addrs []string) map[string]*report
+type Client struct {
+	Name string
+	Send func(tb testing.TB, l Load, addrs []string) map[string]*Report
 }
 
-var clients = []client{
+// Clients has one client for each library.
+var Clients = []Client{
 	{"java", sendWithJava},
 	{"librdkafka", sendWithLibrdkafka},
 	{"franz-go", sendWithFranzGo},
 }
 
-func newReports(addrs []string) map[string]*report {
-	reports := map[string]*report{}
+func newReports(addrs []string) map[string]*Report {
+	reports := map[string]*Report{}
 	for _, addr := range addrs {
-		reports[addr] = new(report)
+		reports[addr] = new(Report)
 	}
 	return reports
 }
 
-func sendWithJava(tb testing.TB, l load, addrs []string) map[string]*report {
+func sendWithJava(tb testing.TB, l Load, addrs []string) map[string]*Report {
 	_, err := java.Jars() // the first download does not count toward the time limit
 	check(tb, err)
 
@@ -62,14 +78,14 @@ func sendWithJava(tb testing.TB, l load, addrs []string) map[string]*report {
 	return sendWithProgram(tb, cmd, l, addrs)
 }
 
-func sendWithLibrdkafka(tb testing.TB, l load, addrs []string) map[string]*report {
-	packages := python.Install(tb, "../librdkafka/testdata/requirements.txt")
-	return sendWithProgram(tb, packages.Command(patience(tb), "testdata/paced.py"), l, addrs)
+func sendWithLibrdkafka(tb testing.TB, l Load, addrs []string) map[string]*Report {
+	packages := python.Install(tb, "../librdkafka/testdata/requirements.txt") // paths start at the directory of the test
+	return sendWithProgram(tb, packages.Command(patience(tb), "../internal/paced/paced.py"), l, addrs)
 }
 
 // sendWithProgram runs a command with the arguments and the output that PacedTool.java describes.
-func sendWithProgram(tb testing.TB, cmd *exec.Cmd, l load, addrs []string) map[string]*report {
-	for _, arg := range []any{topicName, l.partitions, l.records, l.size, l.pause.Milliseconds()} {
+func sendWithProgram(tb testing.TB, cmd *exec.Cmd, l Load, addrs []string) map[string]*Report {
+	for _, arg := range []any{l.Topic, l.Partitions, l.Records, l.Size, l.Pause.Milliseconds(), l.timeout().Milliseconds(), l.User, l.Password} {
 		cmd.Args = append(cmd.Args, fmt.Sprint(arg))
 	}
 	cmd.Args = append(cmd.Args, addrs...)
@@ -88,27 +104,36 @@ func sendWithProgram(tb testing.TB, cmd *exec.Cmd, l load, addrs []string) map[s
 			tb.Fatalf("%v printed %q", cmd, line)
 		}
 
-		if key, err := strconv.Atoi(outcome); err == nil {
-			r.acknowledged = append(r.acknowledged, key)
+		var key int
+		var offset int64
+		if _, err := fmt.Sscan(outcome, &key, &offset); err == nil {
+			r.acknowledge(key, offset)
 		} else {
-			r.failures = append(r.failures, outcome)
+			r.Failures = append(r.Failures, outcome)
 		}
 	}
 	return reports
 }
 
-func sendWithFranzGo(tb testing.TB, l load, addrs []string) map[string]*report {
+func sendWithFranzGo(tb testing.TB, l Load, addrs []string) map[string]*Report {
 	ctx := patience(tb)
 	reports := newReports(addrs)
 
 	var producers sync.WaitGroup
 	for addr, r := range reports {
-		producer, err := kgo.NewClient(
+		options := []kgo.Opt{
 			kgo.SeedBrokers(addr),
 			kgo.RecordPartitioner(kgo.ManualPartitioner()),
+			kgo.ProduceRequestTimeout(l.timeout() / 2),
+			kgo.RequestTimeoutOverhead(l.timeout() / 2),
 			// Long pauses after a failure would gather the records into few batches.
-			kgo.MetadataMinAge(10*time.Millisecond),
-			kgo.RetryBackoffFn(func(int) time.Duration { return 10 * time.Millisecond }))
+			kgo.MetadataMinAge(10 * time.Millisecond),
+			kgo.RetryBackoffFn(func(int) time.Duration { return 10 * time.Millisecond }),
+		}
+		if l.User != "" {
+			options = append(options, kgo.SASL(plain.Auth{User: l.User, Pass: l.Password}.AsMechanism()))
+		}
+		producer, err := kgo.NewClient(options...)
 		check(tb, err)
 
 		producers.Go(func() {
@@ -120,22 +145,22 @@ func sendWithFranzGo(tb testing.TB, l load, addrs []string) map[string]*report {
 	return reports
 }
 
-func produceAll(ctx context.Context, producer *kgo.Client, l load, r *report) {
-	for key := range l.records {
+func produceAll(ctx context.Context, producer *kgo.Client, l Load, r *Report) {
+	for key := range l.Records {
 		record := &kgo.Record{
-			Topic:     topicName,
-			Partition: int32(key % l.partitions),
+			Topic:     l.Topic,
+			Partition: int32(key % l.Partitions),
 			Key:       []byte(strconv.Itoa(key)),
-			Value:     make([]byte, l.size),
+			Value:     make([]byte, l.Size),
 		}
 		producer.Produce(ctx, record, func(_ *kgo.Record, err error) { // one call at a time
 			if err == nil {
-				r.acknowledged = append(r.acknowledged, key)
+				r.acknowledge(key, record.Offset)
 			} else {
-				r.failures = append(r.failures, fmt.Sprint(key, " ", err))
+				r.Failures = append(r.Failures, fmt.Sprint(key, " ", err))
 			}
 		})
-		time.Sleep(l.pause)
+		time.Sleep(l.Pause)
 	}
 	producer.Flush(ctx) // if it times out, acknowledgments are missing
 }

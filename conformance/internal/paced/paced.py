@@ -1,4 +1,4 @@
-"""Does with librdkafka what PacedTool.java does: paced.py TOPIC PARTITIONS RECORDS SIZE PAUSE_MS ADDRESS..."""
+"""Does with librdkafka what PacedTool.java does, and takes the same arguments."""
 
 import functools
 import sys
@@ -10,16 +10,19 @@ TIMEOUT_S = 120
 
 
 def report(address: str, error: KafkaError | None, message: Message) -> None:
-    print(address, message.key().decode(), *([error] if error else []))
+    print(address, message.key().decode(), error or message.offset())
 
 
-def connect(address: str, topic: str) -> Producer:
+def connect(address: str, topic: str, timeout_ms: int, user: str, password: str) -> Producer:
+    login = {"security.protocol": "SASL_PLAINTEXT", "sasl.mechanism": "PLAIN", "sasl.username": user, "sasl.password": password}
     producer = Producer(
         {
             "bootstrap.servers": address,
             "enable.idempotence": True,
             "on_delivery": functools.partial(report, address),
             "message.timeout.ms": TIMEOUT_S * 1000,
+            "socket.timeout.ms": timeout_ms,
+            **(login if user else {}),
             # Long pauses after a failure would gather the records into few batches.
             "retry.backoff.ms": 10,
             "retry.backoff.max.ms": 10,
@@ -31,8 +34,10 @@ def connect(address: str, topic: str) -> Producer:
     return producer
 
 
-def main(topic: str, partitions: int, records: int, size: int, pause_ms: int, addresses: list[str]) -> None:
-    producers = [connect(address, topic) for address in addresses]
+def main(args: list[str]) -> None:
+    topic, user, password, addresses = args[0], args[6], args[7], args[8:]
+    partitions, records, size, pause_ms, timeout_ms = map(int, args[1:6])
+    producers = [connect(address, topic, timeout_ms, user, password) for address in addresses]
 
     for key in range(records):
         for producer in producers:
@@ -45,4 +50,4 @@ def main(topic: str, partitions: int, records: int, size: int, pause_ms: int, ad
 
 
 if __name__ == "__main__":
-    main(sys.argv[1], int(sys.argv[2]), int(sys.argv[3]), int(sys.argv[4]), int(sys.argv[5]), sys.argv[6:])
+    main(sys.argv[1:])
