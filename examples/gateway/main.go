@@ -1,6 +1,8 @@
 // Command gateway forwards Kafka clients to a cluster, but does not let them delete topics.
 //
 //	go run ./examples/gateway -listen localhost:19092 localhost:9092
+//
+// In a container, add -advertise, and publish the ports that package fixedports describes.
 package main
 
 import (
@@ -13,18 +15,19 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/kgen-go/kgen/examples/fixedports"
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kerror"
 )
 
 func main() {
-	listen := flag.String("listen", "localhost:19092", "the `address` for clients")
+	ports := fixedports.Flags(flag.CommandLine)
 	flag.Parse()
 	signaled, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 
-	server, err := start(*listen, flag.Args())
+	server, err := start(ports, flag.Args())
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -39,13 +42,13 @@ func main() {
 	}
 }
 
-func start(addr string, brokers []string) (*kapi.Server, error) {
+func start(ports *fixedports.Ports, brokers []string) (*kapi.Server, error) {
 	server := &kapi.Server{Lenient: true}
-	if err := server.Forward(kapi.Gateway{Addrs: brokers}); err != nil {
+	if err := server.Forward(kapi.Gateway{Addrs: brokers, Nodes: ports.Nodes, Listen: ports.Listen}); err != nil {
 		return nil, err
 	}
 	kapi.Handle(server, func(*kapi.RequestHeader, *kafka.DeleteTopicsRequest, *kafka.DeleteTopicsResponse) error {
 		return kerror.TopicDeletionDisabled.Err()
 	})
-	return server, server.Start(addr)
+	return server, server.Start(ports.Addr)
 }

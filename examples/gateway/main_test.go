@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/examples/fakebroker"
+	"github.com/kgen-go/kgen/examples/fixedports"
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kerror"
@@ -16,7 +17,7 @@ func TestTopicsCannotBeDeleted(t *testing.T) {
 	check(t, err)
 	defer broker.Close()
 	broker.AddTopic("orders", 1)
-	server, err := start("127.0.0.1:0", []string{broker.Addr().String()})
+	server, err := start(&fixedports.Ports{Addr: "127.0.0.1:0"}, []string{broker.Addr().String()})
 	check(t, err)
 	defer server.Close()
 	cluster, err := kapi.Connect(t.Context(), server.Addr().String(), "test")
