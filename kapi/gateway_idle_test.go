@@ -24,16 +24,18 @@ func pipeTo(server *kapi.Server) func(context.Context, string) (net.Conn, error)
 	}
 }
 
+func nameOneBroker(_ *header, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
+	b := kwire.Add(&resp.Brokers)
+	b.NodeId, b.Host, b.Port = 1, "memory", 1
+	return nil
+}
+
 // newPipedBroker returns a broker that names itself as node 1, and acknowledges Produce.
 func newPipedBroker() *kapi.Server {
 	broker := new(kapi.Server)
 	logOf(broker)
 	kapi.Handle(broker, acknowledgeAll)
-	kapi.Handle(broker, func(_ *header, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
-		b := kwire.Add(&resp.Brokers)
-		b.NodeId, b.Host, b.Port = 1, "memory", 1
-		return nil
-	})
+	kapi.Handle(broker, nameOneBroker)
 	kapi.Handle(broker, func(*header, *kafka.ListGroupsRequest, *kafka.ListGroupsResponse) error { return nil })
 	return broker
 }

@@ -72,35 +72,37 @@ func TestGatewayRelaysSASL(t *testing.T) {
 }
 
 func TestGatewayHandlersServeOnlyWhomBrokerServes(t *testing.T) {
-	const lifetime = 300 * time.Millisecond
-	r := newGatewayRig(t)
-	r.broker.SASL = usersWithPassword("alice")
-	r.broker.SASL.Lifetime = lifetime
-	var handled, read atomic.Int32
-	kapi.Handle(r.server, func(*header, *kafka.ListGroupsRequest, *kafka.ListGroupsResponse) error {
-		handled.Add(1)
-		return nil
-	})
-	r.server.CheckRequest = func(_ context.Context, key kafka.Key, _ int16, _ int) error {
-		if key == kafka.KeyProduce {
-			read.Add(1)
+	synctest.Test(t, func(t *testing.T) {
+		const lifetime = time.Minute
+		r := newPipedRig(t)
+		r.broker.SASL = usersWithPassword("alice")
+		r.broker.SASL.Lifetime = lifetime
+		var handled, read atomic.Int32
+		kapi.Handle(r.server, func(*header, *kafka.ListGroupsRequest, *kafka.ListGroupsResponse) error {
+			handled.Add(1)
+			return nil
+		})
+		r.server.CheckRequest = func(_ context.Context, key kafka.Key, _ int16, _ int) error {
+			if key == kafka.KeyProduce {
+				read.Add(1)
+			}
+			return nil
 		}
-		return nil
-	}
-	r.start()
+		r.start()
 
-	_, anonymous := kapi.Do(r.dial(), kafka.NewListGroupsRequest())
-	kapi.Do(r.dial(), orderRequest(-1, strings.Repeat("a", 600<<10)))
-	if anonymous == nil || handled.Load() > 0 || read.Load() > 0 {
-		t.Errorf("an anonymous client got %v; %d requests were handled, and %d large ones read", anonymous, handled.Load(), read.Load())
-	}
+		_, anonymous := kapi.Do(r.dial(), kafka.NewListGroupsRequest())
+		kapi.Do(r.dial(), orderRequest(-1, strings.Repeat("a", 600<<10)))
+		if anonymous == nil || handled.Load() > 0 || read.Load() > 0 {
+			t.Errorf("an anonymous client got %v; %d requests were handled, and %d large ones read", anonymous, handled.Load(), read.Load())
+		}
 
-	alice := must(r.open(loginOf("alice")))
-	must(kapi.Do(alice, kafka.NewListGroupsRequest())) // if it is late, it renews the session
-	time.Sleep(lifetime)
-	must(alice.Write(must(kafka.AppendRequest(nil, 1, "shop", kafka.NewListGroupsRequest(), 0)))) // without a renewal
-	alice.SetDeadline(time.Now().Add(time.Minute))
-	wantHangUp(t, alice)
+		alice := must(r.open(loginOf("alice")))
+		must(kapi.Do(alice, kafka.NewListGroupsRequest()))
+		time.Sleep(lifetime)
+		must(alice.Write(must(kafka.AppendRequest(nil, 1, "shop", kafka.NewListGroupsRequest(), 0)))) // without a renewal
+		alice.SetDeadline(time.Now().Add(time.Minute))
+		wantHangUp(t, alice)
+	})
 }
 
 // Decoding many elements takes a share of the budget, which a stranger must not hold.
@@ -192,27 +194,29 @@ func TestGatewayHandlersEndWithBrokersSession(t *testing.T) {
 }
 
 func TestGatewayUsesCredentialsOfEachPrincipal(t *testing.T) {
-	const lifetime = 1300 * time.Millisecond
-	r := newGatewayRig(t)
-	r.broker.SASL, r.server.SASL = usersWithPassword("for-alice", "for-bob"), usersWithPassword("alice", "bob", "carol")
-	r.broker.SASL.Lifetime = lifetime
-	r.options.Credentials = func(_ context.Context, principal string) (kapi.SASL, error) { return loginOf("for-" + principal), nil }
-	callers := r.callers()
-	r.start()
+	synctest.Test(t, func(t *testing.T) {
+		const lifetime = time.Minute
+		r := newPipedRig(t)
+		r.broker.SASL, r.server.SASL = usersWithPassword("for-alice", "for-bob"), usersWithPassword("alice", "bob", "carol")
+		r.broker.SASL.Lifetime = lifetime
+		r.options.Credentials = func(_ context.Context, principal string) (kapi.SASL, error) { return loginOf("for-" + principal), nil }
+		callers := r.callers()
+		r.start()
 
-	alice := must(r.open(loginOf("alice")))
-	must(kapi.Call(alice, orderRequest(-1, "a")))
-	must(kapi.Call(must(r.open(loginOf("bob"))), orderRequest(-1, "a")))
-	_, anonymous := kapi.Do(r.dial(), orderRequest(-1, "a"))
-	_, rejected := kapi.Do(must(r.open(loginOf("carol"))), orderRequest(-1, "a"))
-	time.Sleep(lifetime)
-	must(kapi.Call(alice, orderRequest(-1, "a")))
+		alice := must(r.open(loginOf("alice")))
+		must(kapi.Call(alice, orderRequest(-1, "a")))
+		must(kapi.Call(must(r.open(loginOf("bob"))), orderRequest(-1, "a")))
+		_, anonymous := kapi.Do(r.dial(), orderRequest(-1, "a"))
+		_, rejected := kapi.Do(must(r.open(loginOf("carol"))), orderRequest(-1, "a"))
+		time.Sleep(lifetime)
+		must(kapi.Call(alice, orderRequest(-1, "a")))
 
-	if anonymous == nil || rejected == nil {
-		t.Errorf("an anonymous client got %v, and one that the broker rejects %v", anonymous, rejected)
-	}
-	if diff := cmp.Diff([]string{"for-alice/shop", "for-bob/shop", "for-alice/shop"}, callers()); diff != "" {
-		t.Errorf("the broker's callers differ (-want +got):\n%s", diff)
-	}
-	r.log.want(t, "has not authenticated", `cannot authenticate to the broker for "carol"`)
+		if anonymous == nil || rejected == nil {
+			t.Errorf("an anonymous client got %v, and one that the broker rejects %v", anonymous, rejected)
+		}
+		if diff := cmp.Diff([]string{"for-alice/shop", "for-bob/shop", "for-alice/shop"}, callers()); diff != "" {
+			t.Errorf("the broker's callers differ (-want +got):\n%s", diff)
+		}
+		r.log.want(t, "has not authenticated", `cannot authenticate to the broker for "carol"`)
+	})
 }
