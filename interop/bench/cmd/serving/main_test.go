@@ -3,10 +3,17 @@
 package main
 
 import (
+	"net"
+	"os"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kwire/records"
 )
 
 func TestMain(m *testing.M) {
@@ -19,17 +26,44 @@ func TestMain(m *testing.M) {
 
 // A wrong response ends the process.
 func TestEverySubjectServesEveryLoad(t *testing.T) {
-	const passes, storeSize = 1, 2 << 20
 	short := slices.Clone(loads)
 	for i := range short {
 		short[i].count = 2
 	}
 
-	var table strings.Builder
-	printTable(&table, short, passes, storeSize)
+	all := slices.Concat(columns, baseColumns)
 
-	if got, want := strings.Count(table.String(), "±"), len(loads)*len(columns); got != want {
-		t.Errorf("the table has %d ratios, want %d:\n%s", got, want, &table)
+	var out strings.Builder
+	table{columns: all, loads: short, passes: 1, storeSize: 2 << 20, baseProgram: must(os.Executable())}.print(&out)
+
+	if got, want := strings.Count(out.String(), "±"), len(loads)*len(all); got != want {
+		t.Errorf("the table has %d ratios, want %d:\n%s", got, want, &out)
+	}
+}
+
+func TestIdempotentLoadSendsNewBatches(t *testing.T) {
+	var sequences []int32
+	server := &kapi.Server{Lock: new(sync.Mutex)}
+	kapi.Handle(server, func(_ *kapi.RequestHeader, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+		batch, _, err := records.ReadBatch(req.TopicData[0].PartitionData[0].Records, &records.Options{SkipChecksum: true})
+		if batch.ProducerID > 0 {
+			sequences = append(sequences, batch.BaseSequence)
+		}
+		resp.Responses[0].PartitionResponses[0].BaseOffset = 0
+		return err
+	})
+	check(server.Start("127.0.0.1:0"))
+	defer server.Close()
+	conn := must(net.Dial("tcp", server.Addr().String()))
+	defer conn.Close()
+
+	send(conn, loads[1], 3)
+	send(conn, loads[1], 2)
+
+	server.Lock.Lock()
+	defer server.Lock.Unlock()
+	if want := []int32{0, 1, 2, 0, 1}; !slices.Equal(sequences, want) {
+		t.Errorf("the handler got the sequence numbers %v, want %v", sequences, want)
 	}
 }
 

@@ -44,9 +44,10 @@ func send(conn net.Conn, l load, count int) {
 	check(conn.SetDeadline(time.Now().Add(time.Minute)))
 	got := make([]byte, len(l.response))
 
-	sent := 0
+	producerID, sent := rand.Int64(), 0
 	for received := range count {
 		for ; sent < min(count, received+l.inFlight); sent++ {
+			l.number(producerID, sent)
 			must(conn.Write(l.request))
 		}
 		must(io.ReadFull(conn, got))
