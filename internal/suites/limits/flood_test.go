@@ -1,136 +1,270 @@
 package limits
 
+// This file has the trials in which many clients try to exhaust the memory of a server.
+
 import (
+	"crypto/tls"
 	"encoding/binary"
 	"fmt"
 	"io"
+	"math/bits"
 	"net"
-	"runtime"
+	"os"
 	"slices"
-	"strings"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/alloc"
 	"github.com/kgen-go/kgen/kapi"
-	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 )
 
-const maxElements, maxFrame = 500_000, 64 * megabyte // the defaults of kapi.Server
-
-// fullGroupIDs fills both limits.
-func fullGroupIDs() kwire.Message {
-	id := strings.Repeat("x", maxFrame/maxElements-2)
-	return &kafka.StreamsGroupDescribeRequest{GroupIds: slices.Repeat([]string{id}, maxElements)}
+// A scale has the limits of a server, and the sizes of a trial.
+type scale struct {
+	frame, text, elements int // the limits of a request
+	budget                int64
+	decompressed, fetch   int    // the bytes of a batch, and of a response
+	clients, consumers    int    // of a server, and of a gateway
+	peak                  uint64 // the most MiB that the server may take
 }
 
-func manyPartitions() kwire.Message {
-	req := kafka.NewFetchRequest()
-	kwire.Add(&req.Topics).Partitions = slices.Repeat([]kafka.FetchRequestPartition{*kafka.NewFetchRequestPartition()}, maxElements-1)
-	return req
-}
-
-func fullTopicNames() kwire.Message {
-	req, topic := kafka.NewCreateTopicsRequest(), kafka.NewCreateTopicsRequestCreatableTopic()
-	topic.Name = strings.Repeat("x", maxFrame/maxElements-11)
-	req.Topics = slices.Repeat([]kafka.CreateTopicsRequestCreatableTopic{*topic}, maxElements)
-	return req
-}
-
-func refuse[Req, Resp any](*kapi.RequestHeader, Req, Resp) error { return kerror.NotController.Err() }
-
-// BenchmarkFlood sends the costliest requests to a server with default settings, while another client
-// sends small ones. The memory is that of the whole process, so run one case at a time.
-func BenchmarkFlood(b *testing.B) {
-	floods := []struct {
-		name    string
-		req     func() kwire.Message
-		version int16
-		handle  func(*kapi.Server)
-	}{
-		{"groups", fullGroupIDs, 0, func(s *kapi.Server) { kapi.Handle(s, refuseGroups) }},
-		{"trimmed", fullGroupIDs, 0, func(s *kapi.Server) { kapi.Handle(s, describeStreamsGroups) }},
-		{"partitions", manyPartitions, 18, func(s *kapi.Server) { kapi.Handle(s, refuse[*kafka.FetchRequest, *kafka.FetchResponse]) }},
-		{"topics", fullTopicNames, 7, func(s *kapi.Server) { kapi.Handle(s, refuse[*kafka.CreateTopicsRequest, *kafka.CreateTopicsResponse]) }},
+var (
+	// full has the defaults of kapi.Server.
+	full = scale{
+		frame:        100 * megabyte,
+		text:         64 * megabyte,
+		elements:     500_000,
+		decompressed: 127 * megabyte,
+		fetch:        50 * megabyte,
+		clients:      50,
+		consumers:    200,
+		peak:         2048,
 	}
-	for _, f := range floods {
-		for _, clients := range []int{1, 50} {
-			b.Run(fmt.Sprint(f.name, "-", clients), func(b *testing.B) {
-				frame, err := kafka.AppendRequest(nil, 0, "", f.req(), f.version)
-				if err != nil {
-					b.Fatal(err)
-				}
-				server := &kapi.Server{Log: func(err error) { b.Error(err) }}
-				f.handle(server)
-				kapi.Handle(server, func(*kapi.RequestHeader, *kafka.MetadataRequest, *kafka.MetadataResponse) error { return nil })
-				if err := server.Start("127.0.0.1:0"); err != nil {
-					b.Fatal(err)
-				}
-				defer server.Close()
-
-				b.ReportAllocs()
-				for b.Loop() {
-					flood(b, server.Addr().String(), frame, clients)
-				}
-			})
-		}
+	small = scale{
+		frame:        3 * megabyte,
+		text:         2 * megabyte,
+		elements:     20_000,
+		budget:       16 * megabyte,
+		decompressed: 16 * megabyte,
+		fetch:        16 * megabyte,
+		clients:      20,
+		consumers:    30,
+		peak:         256,
 	}
+)
+
+func (s scale) newServer() *kapi.Server {
+	if s == full {
+		return new(kapi.Server)
+	}
+	return &kapi.Server{MaxFrame: s.frame, MaxElements: s.elements, MemoryBudget: s.budget}
 }
 
-func flood(b *testing.B, addr string, frame []byte, clients int) {
-	bystander, err := kapi.Dial(b.Context(), addr, "bystander")
-	if err != nil {
-		b.Fatal(err)
-	}
-	defer bystander.Close()
+type trial struct {
+	name               string
+	usesTLS, isGateway bool
+	setUp              func(*kapi.Server, scale)
+	load               func(*crowd)
+}
 
-	var senders sync.WaitGroup
-	for range clients {
-		senders.Go(func() {
-			if err := sendAndDiscard(addr, frame); err != nil {
-				b.Error(err)
+var trials = []trial{
+	{name: "partitions", setUp: refuseAll, load: sendEach(manyPartitions)},
+	{name: "groups", setUp: refuseAll, load: sendEach(fullGroupIDs)},
+	{name: "topics", setUp: refuseAll, load: sendEach(fullTopicNames)},
+	{name: "trimmed", setUp: serveAll, load: sendEach(fullGroupIDs)},
+	{name: "produce", setUp: serveAll, load: sendEach(fullProduce)},
+	{name: "zeros", setUp: serveAll, load: sendEach(compressedZeros)},
+	{name: "headers", setUp: serveAll, load: sendEach(compressedHeaders)},
+	{name: "mixed", setUp: serveAll, load: sendEach(fullGroupIDs, fullProduce, compressedZeros)},
+	{name: "TLS", usesTLS: true, setUp: serveAll, load: leaveUnread(backlogFetch)},
+	{name: "Lock", setUp: serveWithLock, load: leaveUnread(backlogFetch)},
+	{name: "shares", setUp: serveWithLock, load: leaveUnread(backlogShareFetch)},
+	{name: "gateway", isGateway: true, setUp: func(*kapi.Server, scale) {}, load: catchUp},
+}
+
+func TestServerSurvivesSmallFlood(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it starts a process for each trial")
+	}
+	runTrials(t, small)
+}
+
+// With -v, it prints the figures for limits.md.
+func TestServerSurvivesFullFlood(t *testing.T) {
+	if os.Getenv("KGEN_ALL") != "1" || bits.UintSize < 64 {
+		t.Skip("set KGEN_ALL=1 on a 64-bit system to run it; it takes minutes, and 3 GiB")
+	}
+	runTrials(t, full)
+}
+
+func runTrials(t *testing.T, size scale) {
+	if alloc.Race {
+		t.Skip("the race detector takes memory, too")
+	}
+	for _, trial := range trials {
+		t.Run(trial.name, func(t *testing.T) {
+			order := childOrder{Trial: trial.name, IsFull: size == full}
+			if trial.isGateway {
+				order.Broker = startBroker(t, size)
+			}
+			addr, stop := startChild(t, order)
+			c := &crowd{t: t, size: size, addr: addr, usesTLS: trial.usesTLS}
+
+			slowest := c.serveBystanderDuring(func() { trial.load(c) })
+
+			report := stop()
+			t.Logf("a peak of %d MiB, %d MiB allocated in all; the bystander has waited up to %v", report.Peak, report.Allocated, slowest)
+			if report.Peak > size.peak {
+				t.Errorf("the peak exceeds %d MiB", size.peak)
 			}
 		})
 	}
-	done := make(chan struct{})
-	go func() { senders.Wait(); close(done) }()
-
-	var slowest time.Duration
-	for isDone := false; !isDone; {
-		start := time.Now()
-		if _, err := kapi.DoContext(b.Context(), bystander, kafka.NewMetadataRequest()); err != nil {
-			b.Error(err)
-		}
-		slowest = max(slowest, time.Since(start))
-		select {
-		case <-done:
-			isDone = true
-		case <-time.After(50 * time.Millisecond):
-		}
-	}
-
-	var stats runtime.MemStats
-	runtime.ReadMemStats(&stats)
-	b.ReportMetric(float64(stats.Sys)/megabyte, "peak-MiB")
-	b.ReportMetric(float64(slowest.Milliseconds()), "bystander-ms")
 }
 
-func sendAndDiscard(addr string, frame []byte) error {
-	conn, err := net.Dial("tcp", addr)
-	if err != nil {
-		return err
-	}
-	defer conn.Close()
-	if _, err := conn.Write(frame); err != nil {
-		return err
-	}
+func startBroker(t *testing.T, size scale) (addr string) {
+	broker := &kapi.Server{Log: func(error) {}}
+	serveAll(broker, size)
+	kapi.Handle(broker, func(_ *kapi.RequestHeader, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
+		resp.Brokers = []kafka.MetadataResponseBroker{{NodeId: 1, Host: "127.0.0.1", Port: int32(broker.Addr().Port)}}
+		return nil
+	})
+	check(broker.Start("127.0.0.1:0"))
+	t.Cleanup(func() { broker.Close() })
+	return broker.Addr().String()
+}
 
-	var size int32
-	if err := binary.Read(conn, binary.BigEndian, &size); err != nil {
-		return err
+// A crowd is the clients of a trial.
+type crowd struct {
+	t       *testing.T
+	size    scale
+	addr    string
+	usesTLS bool
+}
+
+// dial returns a connection that stays open until the trial ends.
+func (c *crowd) dial() (net.Conn, error) {
+	conn, err := net.Dial("tcp", c.addr)
+	if err != nil {
+		return nil, err
 	}
-	_, err = io.CopyN(io.Discard, conn, int64(size))
-	return err
+	c.t.Cleanup(func() { conn.Close() })
+	if c.usesTLS {
+		return tls.Client(conn, tlsConfig()), nil
+	}
+	return conn, nil
+}
+
+// run runs n clients at once, and waits for them.
+func (c *crowd) run(n int, client func(i int, conn net.Conn) error) {
+	errs := make([]error, n)
+	var clients sync.WaitGroup
+	for i := range n {
+		clients.Go(func() {
+			conn, err := c.dial()
+			if errs[i] = err; err == nil {
+				errs[i] = client(i, conn)
+			}
+		})
+	}
+	clients.Wait()
+
+	if errs = slices.DeleteFunc(errs, func(err error) bool { return err == nil }); len(errs) > 0 {
+		c.t.Errorf("%d of %d clients have failed, the first with: %v", len(errs), n, errs[0])
+	}
+}
+
+// serveBystanderDuring sends small requests until load has returned, and one more. It returns the longest wait.
+func (c *crowd) serveBystanderDuring(load func()) (slowest time.Duration) {
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		load()
+	}()
+	defer func() { <-done }()
+
+	frame := frameOf(kafka.NewListGroupsRequest(), 0)
+	c.run(1, func(_ int, conn net.Conn) error {
+		for isDone := false; !isDone; {
+			select {
+			case <-done:
+				isDone = true
+			case <-time.After(50 * time.Millisecond):
+			}
+			start := time.Now()
+			if _, err := exchange(conn, frame); err != nil {
+				return fmt.Errorf("the bystander: %w", err)
+			}
+			slowest = max(slowest, time.Since(start).Round(time.Millisecond))
+		}
+		return nil
+	})
+	return slowest
+}
+
+// sendEach lets each client send one of the requests, and read the response.
+func sendEach(requests ...func(scale) []byte) func(*crowd) {
+	return func(c *crowd) {
+		var frames [][]byte
+		for _, request := range requests {
+			frames = append(frames, request(c.size))
+		}
+		c.run(c.size.clients, func(i int, conn net.Conn) error {
+			_, err := exchange(conn, frames[i%len(frames)])
+			return err
+		})
+	}
+}
+
+// leaveUnread lets each client read only the size of its response. The server may disconnect it instead.
+// Then one more consumer must get records.
+func leaveUnread(request func(scale) []byte) func(*crowd) {
+	return func(c *crowd) {
+		frame := request(c.size)
+		c.run(c.size.clients, func(_ int, conn net.Conn) error {
+			if _, err := send(conn, frame); err != io.EOF {
+				return err
+			}
+			return nil
+		})
+		c.run(1, func(_ int, conn net.Conn) error { return consume(conn, backlogFetch(c.size), 1) })
+	}
+}
+
+// catchUp lets all consumers fetch until each has had several responses.
+func catchUp(c *crowd) {
+	const responses = 10
+	frame := backlogFetch(c.size)
+	c.run(c.size.consumers, func(_ int, conn net.Conn) error { return consume(conn, frame, responses) })
+}
+
+func consume(conn net.Conn, frame []byte, responses int) error {
+	for range responses {
+		if size, err := exchange(conn, frame); err != nil || size < storedBatchSize {
+			return fmt.Errorf("a response of %d bytes: %v", size, err)
+		}
+	}
+	return nil
+}
+
+func frameOf(req kwire.Message, version int16) []byte {
+	return must(kafka.AppendRequest(nil, 0, "", req, version))
+}
+
+// send sends a request, and returns the size of its response.
+func send(conn net.Conn, frame []byte) (size int32, err error) {
+	if _, err := conn.Write(frame); err != nil {
+		return 0, err
+	}
+	err = binary.Read(conn, binary.BigEndian, &size)
+	return size, err
+}
+
+// exchange is like send, but also reads the response.
+func exchange(conn net.Conn, frame []byte) (size int32, err error) {
+	if size, err = send(conn, frame); err == nil {
+		_, err = io.CopyN(io.Discard, conn, int64(size))
+	}
+	return size, err
 }
