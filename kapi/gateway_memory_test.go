@@ -16,8 +16,8 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// gatewayTo returns a gateway in front of a broker with a handler for Fetch.
-func gatewayTo(t *testing.T, budget int64, fetch func(*header, *kafka.FetchRequest, *kafka.FetchResponse) error) (*kapi.Server, *serverLog) {
+// fetchGateway returns a gateway in front of a broker with a handler for Fetch.
+func fetchGateway(t *testing.T, budget int64, fetch func(*header, *kafka.FetchRequest, *kafka.FetchResponse) error) (*kapi.Server, *serverLog) {
 	broker, s := &kapi.Server{MemoryBudget: -1, Log: func(error) {}}, &kapi.Server{MemoryBudget: budget}
 	kapi.Handle(broker, fetch)
 	logged := logOf(s)
@@ -50,7 +50,7 @@ func startFetch(conn net.Conn) int {
 func TestGatewayKeepsResponsesWithinTheBudget(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const consumers, pool = 10, 8 << 20
-		s, _ := gatewayTo(t, 2*pool, endlessBacklog(8<<20))
+		s, _ := fetchGateway(t, 2*pool, endlessBacklog(8<<20))
 
 		total := 0
 		for range consumers {
@@ -71,7 +71,7 @@ func TestGatewayKeepsResponsesWithinTheBudget(t *testing.T) {
 func TestGatewayDisconnectsStalledConsumerOnlyForAnother(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const backlog = 5 << 20
-		s, logged := gatewayTo(t, 16<<20, endlessBacklog(backlog))
+		s, logged := fetchGateway(t, 16<<20, endlessBacklog(backlog))
 		stalled, healthy := newPipeClient(t, s), newPipeClient(t, s)
 		consume(stalled)
 		startFetch(stalled)
@@ -93,7 +93,7 @@ func TestGatewayDisconnectsStalledConsumerOnlyForAnother(t *testing.T) {
 
 func TestGatewayKeepsConsumerAboveTheLowestRate(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s, logged := gatewayTo(t, 16<<20, endlessBacklog(5<<20))
+		s, logged := fetchGateway(t, 16<<20, endlessBacklog(5<<20))
 		slow, other := newPipeClient(t, s), newPipeClient(t, s)
 		consume(slow)
 
@@ -112,7 +112,7 @@ func TestGatewayLimitsLongPollThatHoldsRoom(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var got []string
 		backlog := endlessBacklog(2 << 20)
-		s, _ := gatewayTo(t, 0, func(h *header, req *kafka.FetchRequest, resp *kafka.FetchResponse) error {
+		s, _ := fetchGateway(t, 0, func(h *header, req *kafka.FetchRequest, resp *kafka.FetchResponse) error {
 			got = append(got, fmt.Sprintf("%d to %d MiB in %d ms", req.MinBytes>>20, req.MaxBytes>>20, req.MaxWaitMs))
 			return backlog(h, req, resp)
 		})
@@ -160,7 +160,7 @@ func TestGatewayKeepsTheRateOfADistantConsumer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const size = 50 << 20
 		unbounded := size / (linkRoundTrip.Seconds() + size/linkBytesPerSecond) // each response is full
-		s, _ := gatewayTo(t, 0, endlessBacklog(size))
+		s, _ := fetchGateway(t, 0, endlessBacklog(size))
 		healthy := distantConn{newPipeClient(t, s)}
 
 		alone := rateOf(healthy, 4*time.Second) / unbounded
