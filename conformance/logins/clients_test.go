@@ -19,6 +19,9 @@ import (
 	"github.com/kgen-go/kgen/conformance/internal/python"
 )
 
+// A tryFunc produces a record with each login, and returns the outcomes by client ID.
+type tryFunc func(ctx context.Context, t *testing.T, addr string, logins []login) map[string]string
+
 func tryJava(ctx context.Context, t *testing.T, addr string, logins []login) map[string]string {
 	cmd, err := java.Command(ctx, "128m", "LoginTool")
 	check(t, err)
@@ -28,6 +31,14 @@ func tryJava(ctx context.Context, t *testing.T, addr string, logins []login) map
 func tryLibrdkafka(ctx context.Context, t *testing.T, addr string, logins []login) map[string]string {
 	packages := python.Install(t, "../librdkafka/testdata/requirements.txt")
 	return tryProgram(t, packages.Command(ctx, "testdata/login.py"), addr, logins)
+}
+
+// tryOldClient uses a Python client that sends SaslHandshake 0.
+func tryOldClient(name string) tryFunc {
+	return func(ctx context.Context, t *testing.T, addr string, logins []login) map[string]string {
+		packages := python.Install(t, "../examplebrokers/testdata/requirements.txt")
+		return tryProgram(t, packages.Command(ctx, "testdata/old_clients.py", name), addr, logins)
+	}
 }
 
 // tryProgram runs a command with the arguments and the output that LoginTool.java describes.
@@ -48,7 +59,7 @@ func tryProgram(t *testing.T, cmd *exec.Cmd, addr string, logins []login) map[st
 	return outcomes
 }
 
-func oneByOne(try func(context.Context, string, login) error) func(context.Context, *testing.T, string, []login) map[string]string {
+func oneByOne(try func(context.Context, string, login) error) tryFunc {
 	return func(ctx context.Context, _ *testing.T, addr string, logins []login) map[string]string {
 		outcomes := map[string]string{}
 		for _, l := range logins {

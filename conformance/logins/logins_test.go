@@ -1,4 +1,4 @@
-// Package logins_test lets real clients authenticate to a server with kapi.Server.SASL.
+// Package logins_test lets real clients authenticate to a server with kapi.Server.SASL, directly and through gateways.
 package logins_test
 
 import (
@@ -8,6 +8,7 @@ import (
 	"errors"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -15,6 +16,7 @@ import (
 
 	"github.com/kgen-go/kgen/conformance/internal/cluster"
 	"github.com/kgen-go/kgen/examples/fakebroker"
+	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
 )
 
@@ -22,6 +24,9 @@ const (
 	topic              = "orders"
 	accepted, rejected = "accepted", "rejected"
 )
+
+// These are the routes from a client to the broker.
+const direct, relayed, withCredentials = "direct", "relayed", "Credentials"
 
 // A login is one attempt of a client. OAUTHBEARER sends an unsigned token for the user.
 type login struct{ clientID, mechanism, user, password string }
@@ -39,32 +44,45 @@ func TestClientsAuthenticate(t *testing.T) {
 	}
 
 	clients := []struct {
-		name     string
-		lifetime time.Duration
-		try      func(ctx context.Context, t *testing.T, addr string, logins []login) (outcomes map[string]string)
+		name         string
+		lifetime     time.Duration
+		try          tryFunc
+		isHandshake0 bool
 	}{
-		{"java", 2 * time.Second, tryJava}, // it succeeds only after it has reauthenticated
-		{"librdkafka", time.Hour, tryLibrdkafka},
-		{"franz-go", time.Hour, oneByOne(tryFranzGo)},
-		{"sarama", time.Hour, oneByOne(trySarama)},
+		{name: "java", lifetime: 2 * time.Second, try: tryJava}, // it succeeds only after it has reauthenticated
+		{name: "librdkafka", lifetime: time.Hour, try: tryLibrdkafka},
+		{name: "franz-go", lifetime: time.Hour, try: oneByOne(tryFranzGo)},
+		{name: "sarama", lifetime: time.Hour, try: oneByOne(trySarama)},
+		{name: "aiokafka", lifetime: time.Hour, try: tryOldClient("aiokafka"), isHandshake0: true},
+		{name: "kafka-python", lifetime: time.Hour, try: tryOldClient("kafka-python"), isHandshake0: true},
 	}
 	for _, c := range clients {
-		t.Run(c.name, func(t *testing.T) {
-			t.Parallel()
-			ctx, cancel := context.WithTimeout(t.Context(), cluster.Patience)
-			defer cancel()
-			b := startBroker(t, c.lifetime)
+		routes := []string{direct}
+		if c.isHandshake0 { // a gateway translates their tokens
+			routes = append(routes, relayed, withCredentials)
+		}
+		for _, route := range routes {
+			t.Run(c.name+"/"+route, func(t *testing.T) {
+				t.Parallel()
+				ctx, cancel := context.WithTimeout(t.Context(), cluster.Patience)
+				defer cancel()
+				b := newBroker(t, c.lifetime)
+				front, usedHandshake0 := b.start(t, route)
 
-			outcomes := c.try(ctx, t, b.Addr().String(), logins)
-			check(t, b.Shutdown(ctx))
+				outcomes := c.try(ctx, t, front.Addr().String(), logins)
+				check(t, errors.Join(front.Shutdown(ctx), b.Shutdown(ctx)))
 
-			if diff := cmp.Diff(wantOutcomes, outcomes); diff != "" {
-				t.Errorf("outcomes (-want +got):\n%s", diff)
-			}
-			if diff := cmp.Diff(wantPrincipals, b.principals); diff != "" {
-				t.Errorf("principals of Produce requests (-want +got):\n%s", diff)
-			}
-		})
+				if diff := cmp.Diff(wantOutcomes, outcomes); diff != "" {
+					t.Errorf("outcomes (-want +got):\n%s", diff)
+				}
+				if diff := cmp.Diff(wantPrincipals, b.principals); diff != "" {
+					t.Errorf("principals of Produce requests (-want +got):\n%s", diff)
+				}
+				if got := usedHandshake0.Load(); got != c.isHandshake0 {
+					t.Errorf("the client has sent SaslHandshake 0: %v, want %v", got, c.isHandshake0)
+				}
+			})
+		}
 	}
 }
 
@@ -74,7 +92,7 @@ type broker struct {
 	principals map[string]string // by the client ID of each producer
 }
 
-func startBroker(t *testing.T, lifetime time.Duration) *broker {
+func newBroker(t *testing.T, lifetime time.Duration) *broker {
 	b := &broker{Broker: fakebroker.NewUnstarted(), principals: map[string]string{}}
 	users := map[string]kapi.Credential{"alice": kapi.NewCredential("pear")}
 	b.SASL = &kapi.ServerSASL{
@@ -93,9 +111,38 @@ func startBroker(t *testing.T, lifetime time.Duration) *broker {
 	}
 
 	b.AddTopic(topic, 1)
+	return b
+}
+
+// start runs the broker and any gateway on the route, and returns the server that clients connect to.
+func (b *broker) start(t *testing.T, route string) (front *kapi.Server, usedHandshake0 *atomic.Bool) {
+	front, usedHandshake0 = &b.Server, new(atomic.Bool)
+	if route != direct {
+		front = &kapi.Server{Log: b.Log}
+	}
+	front.CheckRequest = func(_ context.Context, key kafka.Key, version int16, _ int) error {
+		if key == kafka.KeySaslHandshake && version == 0 {
+			usedHandshake0.Store(true)
+		}
+		return nil
+	}
 	check(t, b.Start("127.0.0.1:0"))
 	t.Cleanup(func() { b.Close() })
-	return b
+	if route == direct {
+		return front, usedHandshake0
+	}
+
+	gateway := kapi.Gateway{Addrs: []string{b.Addr().String()}}
+	if route == withCredentials {
+		front.SASL = b.SASL
+		gateway.Credentials = func(_ context.Context, principal string) (kapi.SASL, error) {
+			return kapi.SASL{Mechanism: "SCRAM-SHA-256", User: principal, Password: "pear"}, nil
+		}
+	}
+	check(t, front.Forward(gateway))
+	check(t, front.Start("127.0.0.1:0"))
+	t.Cleanup(func() { front.Close() })
+	return front, usedHandshake0
 }
 
 func unsignedToken(user string) string {
