@@ -5,6 +5,7 @@ import (
 	"errors"
 	"math"
 	"net"
+	"slices"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -141,4 +142,21 @@ func TestGatewayBacksOffFromBrokerThatAlwaysHangsUp(t *testing.T) {
 			t.Errorf("the gateway has made %d attempts in an hour, want about one a minute", got)
 		}
 	})
+}
+
+func TestGatewayHasOpenedNodesWhenStartReturns(t *testing.T) {
+	var opened []int32
+	r := newGatewayRig(t)
+	r.options.Nodes = []int32{1, 2}
+	r.options.Listen = func(node int32) (net.Listener, string, error) {
+		l, err := net.Listen("tcp", "127.0.0.1:0")
+		opened = append(opened, node)
+		return l, "", err
+	}
+
+	r.start()
+
+	if !slices.Equal(opened, r.options.Nodes) {
+		t.Errorf("the nodes %v have ports, want %v", opened, r.options.Nodes)
+	}
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"strings"
 	"testing"
+	"testing/synctest"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
@@ -95,4 +96,33 @@ func TestBareTokensReachEveryKindOfServer(t *testing.T) {
 			}
 		}
 	}
+}
+
+// Kafka sends nothing for the last token of Kerberos, and the client would take a reply for its next response.
+func TestBareKerberosEndsWithoutReply(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		broker := newPipedBroker()
+		kapi.Handle(broker, func(_ *header, _ *kafka.SaslHandshakeRequest, resp *kafka.SaslHandshakeResponse) error {
+			resp.Mechanisms = []string{"GSSAPI"}
+			return nil
+		})
+		kapi.Handle(broker, func(_ *header, req *kafka.SaslAuthenticateRequest, resp *kafka.SaslAuthenticateResponse) error {
+			resp.AuthBytes = []byte(map[string]string{"ticket": "proof", "": "layers"}[string(req.AuthBytes)])
+			return nil
+		})
+		c := newPipeClient(t, gatewayTo(broker, nil))
+		c.exchange(chooseMechanism("GSSAPI"), 0)
+
+		proof, layers := must(c.exchangeBare([]byte("ticket"))), must(c.exchangeBare(nil))
+		c.postBare("choice")
+		c.post(requestFrameOf(kafka.NewListGroupsRequest(), 0))
+		next := must(kwire.ReadFrame(c, nil, 1<<20))
+
+		if string(proof) != "proof" || string(layers) != "layers" {
+			t.Errorf("got the tokens %q and %q", proof, layers)
+		}
+		if _, err := kafka.DecodeResponse(next, kafka.NewListGroupsResponse(), 0); err != nil {
+			t.Errorf("the frame after the login is no response: %v", err)
+		}
+	})
 }

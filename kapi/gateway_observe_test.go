@@ -1,0 +1,48 @@
+package kapi_test
+
+import (
+	"context"
+	"errors"
+	"net"
+	"testing"
+	"testing/synctest"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
+)
+
+func TestGatewayObservesBrokerOfEachRequest(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r, seen := newPortsRig(t), new(statsLog)
+		r.hosts[3], r.server.Observe = "dead", seen.observe
+		r.options.Dial = func(ctx context.Context, addr string) (net.Conn, error) {
+			if addr == "dead:9092" {
+				return nil, errors.New("connection refused")
+			}
+			return r.dialBroker(ctx, addr)
+		}
+		kapi.HandleContext(r.server, func(ctx context.Context, h *header, req *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
+			return kapi.Forward(ctx, h, req, resp)
+		})
+		kapi.Handle(r.server, func(*header, *kafka.FindCoordinatorRequest, *kafka.FindCoordinatorResponse) error { return nil })
+
+		r.start().refresh()
+		synctest.Wait()
+		conn := r.dial(2)
+		must(kapi.Call(conn, orderRequest(-1, "a")))
+		must(kapi.Do(conn, &kafka.FindCoordinatorRequest{CoordinatorKeys: []string{"1"}}))
+		r.open(3, kapi.SASL{})
+		synctest.Wait()
+
+		var got []string
+		for _, s := range seen.stats() {
+			got = append(got, s.API+" "+s.Broker)
+		}
+		want := []string{"Metadata a:9092", "ApiVersions b:9092", "Produce b:9092", "FindCoordinator ", "ApiVersions dead:9092"}
+		if diff := cmp.Diff(want, got[:min(len(got), len(want))]); diff != "" { // the client tries the dead broker again
+			t.Errorf("the stats differ (-want +got):\n%s", diff)
+		}
+	})
+}
