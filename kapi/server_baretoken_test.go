@@ -126,3 +126,19 @@ func TestBareKerberosEndsWithoutReply(t *testing.T) {
 		}
 	})
 }
+
+func TestWrongBareTokenIsLoggedOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := authenticatingServer()
+		log := logOf(s)
+		c := newPipeClient(t, s)
+		c.exchange(chooseMechanism("PLAIN"), 0)
+
+		c.postBare("\x00alice\x00plum")
+
+		if !c.hasEnded() {
+			t.Error("the connection is still open")
+		}
+		log.want(t, `wrong password for user "alice"`)
+	})
+}
