@@ -1,0 +1,139 @@
+package kapi
+
+import (
+	"fmt"
+	"reflect"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kenum"
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kreflect"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// Gateway.Allow and Gateway.Tenant judge only names, so a request must reach nothing but what it names.
+
+// confinable has the APIs for which that holds, apart from the cases in checkIDs and limitReach, and the last
+// version that somebody has checked. Before you add one, look for IDs, patterns, wildcards, pages and names
+// without an entity. gateway_reach_test.go has the APIs and fields that we have classified.
+var confinable = map[kafka.Key]int16{
+	kafka.KeyMetadata: 13, kafka.KeyDescribeCluster: 2, kafka.KeyFindCoordinator: 6,
+
+	kafka.KeyProduce: 12, kafka.KeyFetch: 12, kafka.KeyListOffsets: 11, kafka.KeyOffsetForLeaderEpoch: 4,
+	kafka.KeyCreateTopics: 7, kafka.KeyCreatePartitions: 3, kafka.KeyDeleteTopics: 6, kafka.KeyDeleteRecords: 2,
+	kafka.KeyDescribeConfigs: 4, kafka.KeyAlterConfigs: 2, kafka.KeyIncrementalAlterConfigs: 1,
+
+	kafka.KeyJoinGroup: 9, kafka.KeySyncGroup: 5, kafka.KeyHeartbeat: 4, kafka.KeyLeaveGroup: 5,
+	kafka.KeyConsumerGroupHeartbeat: 1, kafka.KeyOffsetCommit: 9, kafka.KeyOffsetFetch: 9, kafka.KeyOffsetDelete: 0,
+	kafka.KeyListGroups: 5, kafka.KeyDescribeGroups: 6, kafka.KeyConsumerGroupDescribe: 1, kafka.KeyDeleteGroups: 3,
+	kafka.KeyShareGroupHeartbeat: 1, // only to be refused; see checkIDs
+
+	kafka.KeyInitProducerId: 5, kafka.KeyAddPartitionsToTxn: 3, kafka.KeyAddOffsetsToTxn: 4, kafka.KeyTxnOffsetCommit: 5,
+	kafka.KeyEndTxn: 5, kafka.KeyListTransactions: 1, kafka.KeyDescribeTransactions: 0, kafka.KeyDescribeProducers: 0,
+}
+
+// limitReach removes from a request what could reach more than it names, or else returns an error.
+func (call *serverCall) limitReach(h *RequestHeader, req kwire.Message) error {
+	key := call.kafkaKey()
+	if key == privateKey { // its handler knows what it reaches
+		return nil
+	}
+	if what, code := excessOf(key, req); code != kerror.None {
+		call.mistake = fmt.Errorf("%v request refused, because Gateway.Allow and Gateway.Tenant exclude %s: %w", key, what, code.Err())
+		return call.mistake
+	}
+
+	h.UnknownTags = kwire.Tags{}
+	dropUnknownTags(req)
+	if key == kafka.KeyFetch {
+		return call.limitSession(req)
+	}
+	return nil
+}
+
+// excessOf returns what a request reaches beyond its names, and the code that refuses it, or else kerror.None.
+func excessOf(key kafka.Key, req kwire.Message) (what string, code kerror.Code) {
+	switch key {
+	case kafka.KeyFetch:
+		if intValue(field(req, "ReplicaId")) >= 0 { // it would evade quotas, and evict others' sessions
+			return "fetching as a replica", kerror.ClusterAuthorizationFailed
+		}
+	case kafka.KeyFindCoordinator:
+		if keyType := kenum.CoordinatorType(intValue(field(req, "KeyType"))); coordinatorKinds[keyType] == "" {
+			return "coordinators of anything but groups and transactions", kerror.ClusterAuthorizationFailed
+		}
+	case kafka.KeyConsumerGroupHeartbeat:
+		if stringValue(field(req, "SubscribedTopicRegex")).Value != "" {
+			return "patterns that the broker evaluates", kerror.InvalidRegularExpression
+		}
+	case kafka.KeyDescribeConfigs, kafka.KeyAlterConfigs, kafka.KeyIncrementalAlterConfigs:
+		isTopic := func(r reflect.Value) bool {
+			return intValue(r.FieldByName("ResourceType")) == int64(kenum.ConfigResourceTypeTopic)
+		}
+		if !every(body(req), "Resources", isTopic) { // even a group's configuration can name a topic
+			return "configurations of anything but topics", kerror.ClusterAuthorizationFailed
+		}
+	}
+	return "", kerror.None
+}
+
+// limitSession keeps a Fetch from any session but that of its connection, because a broker serves or closes a
+// session for anybody who has its ID. Clients bring their old ID to a new connection, so this is not logged.
+func (call *serverCall) limitSession(req kwire.Message) error {
+	id := field(req, "SessionId")
+	switch {
+	case intValue(id) == 0 || intValue(id) == call.conn.fetchSession:
+	case intValue(field(req, "SessionEpoch")) > 0:
+		return kerror.FetchSessionIdNotFound.Err()
+	default: // the request is complete, and would only close that session
+		id.SetZero()
+	}
+	return nil
+}
+
+// limitResponse is the counterpart of limitReach. It does not modify resp, which a handler may share.
+func (call *serverCall) limitResponse(resp kwire.Message) kwire.Message {
+	key := call.kafkaKey()
+	if key == kafka.KeyFetch {
+		call.conn.fetchSession = intValue(field(resp, "SessionId"))
+	}
+
+	hasTags := false
+	eachUnknownTags(resp, func(*kwire.Tags) { hasTags = true })
+	if hasTags && key != privateKey {
+		resp = kreflect.Clone(resp)
+		dropUnknownTags(resp)
+	}
+	return resp
+}
+
+// dropUnknownTags removes the tagged fields that a newer broker may know, and that could hold names.
+func dropUnknownTags(m kwire.Message) {
+	eachUnknownTags(m, func(tags *kwire.Tags) { *tags = kwire.Tags{} })
+}
+
+// eachUnknownTags calls f for each struct in m that has unknown tagged fields.
+func eachUnknownTags(m kwire.Message, f func(*kwire.Tags)) {
+	var visit func(v reflect.Value, s *kreflect.Struct)
+	visit = func(v reflect.Value, s *kreflect.Struct) {
+		switch v = reflect.Indirect(v); v.Kind() {
+		case reflect.Slice:
+			for i := range v.Len() {
+				visit(v.Index(i), s)
+			}
+		case reflect.Struct:
+			if tags := fieldPointer[kwire.Tags](v, "UnknownTags"); tags != nil && !tags.IsEmpty() {
+				f(tags)
+			}
+			for _, inner := range s.Fields {
+				if inner.Struct != nil {
+					visit(v.FieldByName(inner.GoName), inner.Struct)
+				}
+			}
+		}
+	}
+
+	if schema, err := kreflect.Of(m); err == nil {
+		visit(body(m), schema.Body)
+	}
+}
