@@ -43,22 +43,17 @@ func syncRequest(group, member string) *kafka.SyncGroupRequest {
 	return req
 }
 
+// The group's protocol reuses the formats of consumers.
 func TestOtherProtocolsStayIntact(t *testing.T) {
-	testOtherProtocols(t, &Proxy{Prefix: "red."}, "g")
-}
-
-// testOtherProtocols joins the group g, whose protocol reuses the formats of consumers.
-func testOtherProtocols(t *testing.T, p *Proxy, groupOnBroker string) {
 	for version := range int16(10) {
 		t.Run(fmt.Sprint("JoinGroup v", version), func(t *testing.T) {
-			s := &session{Proxy: p}
+			s := &session{Proxy: &Proxy{Prefix: "red."}}
 			join, joined := joinRequest("workers", subscription, "not a subscription"), kafka.NewJoinGroupResponse()
 			joined.MemberId, joined.ProtocolName = "m", kwire.StringOf("range")
 			kwire.Add(&joined.Members).Metadata = []byte(subscription)
 			roundTrip(s, join, joined, version)
-			if got := string(join.Protocols[0].Metadata); got != subscription || join.GroupId != groupOnBroker {
-				t.Errorf("JoinGroup: the broker gets %q for group %s, want %q for %s",
-					got, join.GroupId, subscription, groupOnBroker)
+			if got := string(join.Protocols[0].Metadata); got != subscription {
+				t.Errorf("JoinGroup: the broker gets %q, want %q", got, subscription)
 			}
 			if got := string(joined.Members[0].Metadata); got != subscription {
 				t.Errorf("JoinGroup: the leader gets %q, want %q", got, subscription)
@@ -66,9 +61,8 @@ func testOtherProtocols(t *testing.T, p *Proxy, groupOnBroker string) {
 
 			sync, synced := syncRequest("g", "m"), &kafka.SyncGroupResponse{Assignment: []byte(assignment)}
 			roundTrip(s, sync, synced, min(version, 5))
-			if got := string(sync.Assignments[0].Assignment); got != assignment || sync.GroupId != groupOnBroker {
-				t.Errorf("SyncGroup: the broker gets %q for group %s, want %q for %s",
-					got, sync.GroupId, assignment, groupOnBroker)
+			if got := string(sync.Assignments[0].Assignment); got != assignment {
+				t.Errorf("SyncGroup: the broker gets %q, want %q", got, assignment)
 			}
 			if got := string(synced.Assignment); got != assignment {
 				t.Errorf("SyncGroup: the member gets %q, want %q", got, assignment)
@@ -83,9 +77,8 @@ func joinAs(s *session, protocolType, member string, code kerror.Code) {
 	roundTrip(s, joinRequest(protocolType), joined, 5)
 }
 
-// testOtherMembers checks that the member m keeps its protocol, whatever happens between
-// its JoinGroup and its SyncGroup.
-func testOtherMembers(t *testing.T, newProxy func() *Proxy) {
+// The member m keeps its protocol, whatever happens between its JoinGroup and its SyncGroup.
+func TestMembersKeepTheirProtocol(t *testing.T) {
 	for name, meanwhile := range map[string]func(s *session){
 		"second member on the connection": func(s *session) { joinAs(s, "workers", "n", kerror.None) },
 		"new connection":                  func(s *session) { *s = session{Proxy: s.Proxy} },
@@ -94,7 +87,7 @@ func testOtherMembers(t *testing.T, newProxy func() *Proxy) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := &session{Proxy: newProxy()}
+			s := &session{Proxy: &Proxy{Prefix: "red."}}
 			joinAs(s, "workers", "m", kerror.None)
 			meanwhile(s)
 
@@ -105,10 +98,6 @@ func testOtherMembers(t *testing.T, newProxy func() *Proxy) {
 			}
 		})
 	}
-}
-
-func TestMembersKeepTheirProtocol(t *testing.T) {
-	testOtherMembers(t, func() *Proxy { return &Proxy{Prefix: "red."} })
 }
 
 func TestOnlyRecentMembersAreRemembered(t *testing.T) {

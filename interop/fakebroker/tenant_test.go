@@ -7,27 +7,30 @@ import (
 	"github.com/IBM/sarama"
 	kafkago "github.com/segmentio/kafka-go"
 
-	"github.com/kgen-go/kgen/examples/proxy"
+	"github.com/kgen-go/kgen/kapi"
 )
 
-// startTenant returns the address of a tenant's proxy for a broker with the topic orders.
+// startTenant returns the address of a tenant's gateway for a broker with the topic orders.
 func startTenant(t *testing.T) string {
 	t.Helper()
-	p, err := proxy.ForTenant("red")
+	server := &kapi.Server{Lenient: true, Log: func(err error) { t.Log(err) }}
+	err := server.Forward(kapi.Gateway{
+		Addrs:  []string{start(t, "red.orders").Addr().String()},
+		Tenant: func(context.Context) string { return "red" },
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(p.Close)
 
-	addr, err := p.Listen(start(t, "red.orders").Addr().String())
-	if err != nil {
+	if err := server.Start("127.0.0.1:0"); err != nil {
 		t.Fatal(err)
 	}
-	return addr.String()
+	t.Cleanup(func() { server.Close() })
+	return server.Addr().String()
 }
 
-// The tenant proxy rejects subscriptions that it cannot read, and each client writes its own.
-func TestClientsJoinThroughTenantProxy(t *testing.T) {
+// A tenant's gateway rejects subscriptions that it cannot read, and each client writes its own.
+func TestClientsJoinAsTenant(t *testing.T) {
 	t.Run("franz-go", func(t *testing.T) { franz(t, startTenant(t), "orders") })
 	t.Run("sarama", func(t *testing.T) { consume(t, startTenant(t), sarama.MaxVersion) })
 

@@ -13,7 +13,7 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// "Filter by topic" in examples/proxy/README.md relies on this. Kafka ignores the size, and so
+// A proxy that renames topics with kframe relies on this. Kafka ignores the size, and so
 // reads the topics that a selection skips as part of the field.
 func TestFetchRejectsWrongTagSizeInPartition(t *testing.T) {
 	fields := taggedFieldsOfFetchPartition(t)
