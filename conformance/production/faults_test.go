@@ -42,7 +42,7 @@ func killAfterWrite(r *relay, l *link) {
 	defer l.server.Close()
 	if l.send() && l.awaitAcknowledgment() {
 		r.expectResend(l.victim, resentAfterKill)
-		r.crash()
+		l.crash()
 	}
 }
 
@@ -59,7 +59,7 @@ func delayRequest(r *relay, l *link) {
 	r.delay(func() {
 		defer l.server.Close()
 		if l.send() {
-			<-l.response
+			<-l.acknowledged
 			r.note(deliveredLate)
 		}
 	})
@@ -90,13 +90,14 @@ func cutWithinRequest(r *relay, l *link) {
 func killDuringWrite(r *relay, l *link) {
 	defer l.server.Close()
 	if l.send() {
-		r.crash()
+		l.crash()
 		r.note(killedInWrite)
 	}
 }
 
-func (r *relay) crash() {
-	if err := r.service.crash(); err != nil {
-		r.t.Error(err)
+func (l *link) crash() {
+	l.tracef("kill")
+	if err := l.relay.service.crash(); err != nil {
+		l.relay.t.Error(err)
 	}
 }

@@ -3,13 +3,16 @@
 package production_test
 
 import (
+	"cmp"
 	"context"
 	"encoding/binary"
+	"fmt"
 	"io"
 	"maps"
 	"net"
 	"os"
 	"strconv"
+	"strings"
 	"sync"
 	"testing"
 
@@ -36,6 +39,7 @@ type relay struct {
 	late     func()           // delivers the request that a fault has delayed; may be nil
 	missed   map[uint32]event // by checksum, the stored batches whose responses were dropped, and what a resend counts as
 	happened map[event]int
+	trace    []string // of the batches and their results, for a test that fails
 }
 
 // An event is something that the relay has seen happen.
@@ -52,6 +56,9 @@ func startRelay(t *testing.T, program string, keys int, faults []fault) *relay {
 		l.Close()
 		r.service.stop(os.Kill)
 		running.Wait()
+		if t.Failed() {
+			t.Log(r.lastTrace())
+		}
 	})
 	running.Go(func() {
 		for {
@@ -67,11 +74,13 @@ func startRelay(t *testing.T, program string, keys int, faults []fault) *relay {
 
 // A link is a client's connection, and the one to the service that belongs to it.
 type link struct {
+	relay          *relay
 	client, server net.Conn
 
-	mu       sync.Mutex
-	victim   *produce    // the request that a fault has struck, or nil
-	response chan []byte // gets the response to victim, and is closed when the service's connection ends
+	mu           sync.Mutex
+	sent         map[int32]*produce // by correlation ID
+	victim       *produce           // the request that a fault has struck, or nil
+	acknowledged chan bool          // gets the result of victim, and is closed when the service's connection ends
 }
 
 func (r *relay) serve(client net.Conn) {
@@ -82,7 +91,7 @@ func (r *relay) serve(client net.Conn) {
 		return
 	}
 
-	l := &link{client: client, server: server, response: make(chan []byte, 1)}
+	l := &link{relay: r, client: client, server: server, sent: map[int32]*produce{}, acknowledged: make(chan bool, 1)}
 	go l.forwardResponses()
 	for {
 		frame, err := kwire.ReadFrame(client, nil, 1<<30)
@@ -91,8 +100,9 @@ func (r *relay) serve(client net.Conn) {
 		}
 
 		if p := readProduce(frame); p != nil {
-			if strike := r.faultFor(p); strike != nil {
-				l.withhold(p)
+			strike := r.faultFor(p)
+			l.expect(p, strike != nil)
+			if strike != nil {
 				r.deliverLate()
 				strike(r, l)
 				return
@@ -105,15 +115,25 @@ func (r *relay) serve(client net.Conn) {
 	server.Close()
 }
 
-// withhold keeps the response to p from the client, and all after it.
-func (l *link) withhold(p *produce) {
+// expect notes a request. The client gets no response to a victim, nor any after it.
+func (l *link) expect(p *produce, isVictim bool) {
+	l.tracef("%v; victim: %t", p, isVictim)
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.victim = p
+	l.sent[p.header.CorrelationId] = p
+	if isVictim {
+		l.victim = p
+	}
+}
+
+func (l *link) tracef(format string, args ...any) {
+	l.relay.mu.Lock()
+	defer l.relay.mu.Unlock()
+	l.relay.trace = append(l.relay.trace, fmt.Sprintf("%v: %s", l.client.RemoteAddr(), fmt.Sprintf(format, args...)))
 }
 
 func (l *link) forwardResponses() {
-	defer close(l.response)
+	defer close(l.acknowledged)
 	for {
 		frame, err := kwire.ReadFrame(l.server, nil, 1<<30)
 		if err != nil {
@@ -122,12 +142,18 @@ func (l *link) forwardResponses() {
 		}
 
 		l.mu.Lock()
-		victim := l.victim
+		p, victim := l.sent[int32(binary.BigEndian.Uint32(frame))], l.victim
 		l.mu.Unlock()
-		if victim != nil && int32(binary.BigEndian.Uint32(frame)) == victim.header.CorrelationId {
-			l.response <- frame
-			io.Copy(io.Discard, l.server)
-			return
+		if p != nil {
+			resp := kafka.NewProduceResponse()
+			_, err := kafka.DecodeResponse(frame, resp, p.header.RequestApiVersion)
+			err = cmp.Or(err, kapi.Err(resp))
+			l.tracef("%v; error: %v", p, err)
+			if p == victim {
+				l.acknowledged <- err == nil
+				io.Copy(io.Discard, l.server)
+				return
+			}
 		}
 		kwire.WriteFrame(l.client, frame)
 	}
@@ -139,17 +165,20 @@ func (l *link) send() bool { return kwire.WriteFrame(l.server, l.victim.frame) =
 // awaitAcknowledgment reports whether the service acknowledges the victim. It also gets the requests behind that.
 func (l *link) awaitAcknowledgment() bool {
 	go io.Copy(l.server, l.client)
-	frame, resp := <-l.response, kafka.NewProduceResponse()
-	_, err := kafka.DecodeResponse(frame, resp, l.victim.header.RequestApiVersion)
-	return err == nil && kapi.Err(resp) == nil
+	return <-l.acknowledged
 }
 
 // A produce is a Produce request with one batch.
 type produce struct {
-	frame    []byte
-	header   *kafka.RequestHeader
-	checksum uint32
-	lastKey  int
+	frame   []byte
+	header  *kafka.RequestHeader
+	batch   records.Batch
+	lastKey int
+}
+
+func (p *produce) String() string {
+	b := &p.batch
+	return fmt.Sprintf("producer %x, epoch %d, sequence %d+%d, checksum %08x", b.ProducerID, b.ProducerEpoch, b.BaseSequence, b.Count, b.CRC)
 }
 
 // readProduce returns nil for any other request.
@@ -161,7 +190,7 @@ func readProduce(frame []byte) *produce {
 	}
 
 	batch, _, _ := records.ReadBatch(produceReq.TopicData[0].PartitionData[0].Records, nil)
-	p := &produce{frame: frame, header: header, checksum: batch.CRC}
+	p := &produce{frame: frame, header: header, batch: batch}
 	for record := range batch.Records() {
 		p.lastKey, _ = strconv.Atoi(string(record.Key))
 	}
@@ -172,9 +201,9 @@ func readProduce(frame []byte) *produce {
 func (r *relay) faultFor(p *produce) fault {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if e, isResent := r.missed[p.checksum]; isResent {
+	if e, isResent := r.missed[p.batch.CRC]; isResent {
 		r.happened[e]++
-		delete(r.missed, p.checksum)
+		delete(r.missed, p.batch.CRC)
 	}
 
 	if r.struck == len(r.faults) || p.lastKey < r.keys*(r.struck+1)/(len(r.faults)+1) {
@@ -188,7 +217,7 @@ func (r *relay) faultFor(p *produce) fault {
 func (r *relay) expectResend(p *produce, e event) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.missed[p.checksum] = e
+	r.missed[p.batch.CRC] = e
 }
 
 // delay runs deliver just before the next fault.
@@ -212,6 +241,12 @@ func (r *relay) note(e event) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.happened[e]++
+}
+
+func (r *relay) lastTrace() string {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return strings.Join(r.trace[max(0, len(r.trace)-500):], "\n")
 }
 
 func (r *relay) events() map[event]int {

@@ -124,6 +124,7 @@ func sendWithFranzGo(tb testing.TB, l Load, addrs []string) map[string]*Report {
 		options := []kgo.Opt{
 			kgo.SeedBrokers(addr),
 			kgo.RecordPartitioner(kgo.ManualPartitioner()),
+			kgo.AlwaysRetryEOF(), // a fault can hit the first request of a connection
 			kgo.ProduceRequestTimeout(l.timeout() / 2),
 			kgo.RequestTimeoutOverhead(l.timeout() / 2),
 			// Long pauses after a failure would gather the records into few batches.
