@@ -1,0 +1,87 @@
+package kapi
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kerror"
+)
+
+// This file decides whether a leader's log continues the one that a Reader has read.
+//
+// A Fetch request can name the epoch of the record before its offset. If the leader lacks that epoch,
+// or it ends before the offset, the response has no records, but says where the leader's next higher
+// epoch starts (KIP-595). For a reader at offset 10, whose last batch has epoch 3:
+//
+//	the next epoch starts  the leader's batch at or after 9  meaning
+//	before 10                                                the log was truncated
+//	at 10 or later         has an epoch below 3              a former leader's log was restored
+//	at 10 or later         has an epoch above 3              the leader has copied a compacted log
+//
+// Only in the last case may the reader continue.
+
+// exchangeChecked is like exchange at the call's offset, but fails if the reader has lost its position.
+func (f *fetchCall) exchangeChecked(ctx context.Context, leader route) (*kafka.FetchResponsePartitionData, error) {
+	if areDifferentTopics(f.from.topicID, leader.topicID) {
+		// Only a leader that has served the topic's ID proves that the route is not outdated.
+		if _, err := f.exchange(ctx, leader, f.offset, noEpoch); err != nil && !isOutOfRange(err) {
+			return nil, err
+		}
+		return nil, f.lostPosition("the topic was deleted and created again")
+	}
+
+	last := f.from.last()
+	if last.epoch == noEpoch || last.epoch >= leader.epoch {
+		return f.exchange(ctx, leader, f.offset, noEpoch)
+	}
+
+	result, err := f.exchange(ctx, leader, f.offset, last.epoch)
+	if last.isBound && isOutOfRange(err) { // also Kafka's answer for a log of message sets, which has no epochs
+		return f.exchange(ctx, leader, f.offset, noEpoch)
+	}
+	if err != nil {
+		return nil, err
+	}
+
+	switch nextEpochStart := result.GetDivergingEpoch().EndOffset; {
+	case nextEpochStart < 0:
+		return result, nil
+	case nextEpochStart < f.offset:
+		return nil, f.lostPosition(fmt.Sprintf("a new leader has replaced the records from offset %d", nextEpochStart))
+	case last.isBound: // every record before the offset is older than the reader
+		return f.exchange(ctx, leader, f.offset, noEpoch)
+	}
+	return f.exchangeUnlessRestored(ctx, leader, last.epoch)
+}
+
+// exchangeUnlessRestored reads from a leader that lacks the epoch of the reader's last batch. Epochs never
+// fall within a log, so a lower one in that batch's place or after it belongs to another log.
+func (f *fetchCall) exchangeUnlessRestored(
+	ctx context.Context, leader route, lastEpoch int32,
+) (*kafka.FetchResponsePartitionData, error) {
+	const reason = "a new leader has restored older records"
+	isOlder := func(first rawBatch) bool { return first.hasHeader() && first.leaderEpoch() < lastEpoch }
+
+	switch before, err := f.exchange(ctx, leader, f.offset-1, noEpoch); {
+	case isOutOfRange(err): // retention has deleted that record, so only the next one can tell
+	case err != nil:
+		return nil, err
+	case len(before.Records) == 0: // the high watermark lags, or the broker reads from remote storage
+		return nil, fmt.Errorf("%s: the new leader does not yet return offset %d: %w", f.label(), f.offset-1, errTryAgain)
+	case isOlder(before.Records):
+		return nil, f.lostPosition(reason)
+	}
+
+	result, err := f.exchange(ctx, leader, f.offset, noEpoch)
+	if err == nil && isOlder(result.Records) {
+		return nil, f.lostPosition(reason)
+	}
+	return result, err
+}
+
+func (f *fetchCall) lostPosition(reason string) error {
+	return fmt.Errorf("%s: this Reader cannot continue at offset %d: %s: %w", f.label(), f.offset, reason, kerror.OffsetOutOfRange.Err())
+}
+
+func isOutOfRange(err error) bool { return codeOf(err) == kerror.OffsetOutOfRange }

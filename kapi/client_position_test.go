@@ -1,0 +1,34 @@
+package kapi
+
+import (
+	"testing"
+
+	"github.com/kgen-go/kgen/kwire/records"
+)
+
+// A server that stores batches as they arrive has the epochs that their writers have set.
+func TestPositionStaysSmallIfEpochsAlternate(t *testing.T) {
+	const batches = 10 * maxEpochs
+	var p position
+	for offset := range int64(batches) {
+		batch, err := records.Build(&records.BuilderOptions{BaseOffset: offset}, records.Record{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		records.SetLeaderEpoch(batch, int32(offset%2))
+		p = p.upTo(offset).extend(route{}, batch)
+	}
+
+	if len(p.epochs) > maxEpochs {
+		t.Errorf("the position has %d entries, want at most %d", len(p.epochs), maxEpochs)
+	}
+	for offset := int64(1); offset <= batches; offset++ {
+		got, want := p.upTo(offset).last().epoch, int32(offset-1)%2
+		if offset <= batches-maxEpochs {
+			want = noEpoch
+		}
+		if got != want {
+			t.Fatalf("the epoch before offset %d is %d, want %d", offset, got, want)
+		}
+	}
+}
