@@ -19,6 +19,8 @@ import (
 //	0 or 1     same, or both unknown   the route stays
 //	2 or more  both unknown            the answer wins
 //	2 or more  same                    the route stays until its refresh is due
+//
+// An answer from another cluster always wins.
 
 // recordAnswer applies the answer of a lookup, and returns the route to use: the answer, or the
 // cached route if that outranks it. refreshAt is when a route confirmed now becomes old.
@@ -40,7 +42,7 @@ func (r *cachedRoute) recordAnswer(answer route, refreshAt time.Time) route {
 
 // outranks reports whether to keep the route and ignore answer, as in the table above.
 func (r *cachedRoute) outranks(answer route) bool {
-	sameTopic := answer.topicID == r.topicID
+	sameTopic := answer.topicID == r.topicID && !areDifferentClusters(answer.clusterID, r.clusterID)
 	answerIsStale := sameTopic && answer.epoch != noEpoch && answer.epoch < r.epoch
 
 	mayBeRecreated := r.topicID == kwire.UUID{}
