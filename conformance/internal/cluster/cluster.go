@@ -98,10 +98,11 @@ func (b *Broker) Kill() {
 	b.holdPorts()
 }
 
-// Restart stops a running broker, starts it again with its files and addresses, and waits
+// Restart stops a broker if it is running, starts it again with its files and addresses, and waits
 // until it knows all nodes of c.
 func (c *Cluster) Restart(b *Broker) error {
 	b.exit()
+	b.releasePorts()
 	for _, addr := range b.addrs {
 		_, release, err := ports.ReserveAt(addr)
 		if err != nil {
@@ -131,6 +132,13 @@ func (b *Broker) holdPorts() {
 			}
 		}()
 	}
+}
+
+func (b *Broker) releasePorts() {
+	for _, l := range b.held {
+		l.Close()
+	}
+	b.held = nil
 }
 
 // Start starts a cluster of n nodes on free loopback ports, with their files in
@@ -197,9 +205,7 @@ func (c *Cluster) Stop() {
 	}
 	all.Wait()
 	for _, b := range c.Brokers {
-		for _, l := range b.held {
-			l.Close()
-		}
+		b.releasePorts()
 	}
 }
 
