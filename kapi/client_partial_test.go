@@ -59,6 +59,25 @@ func TestMissingTopicHidesNoDenial(t *testing.T) {
 	wantErrorText(t, err, "missing-0")
 }
 
+func TestMissingResultHidesNoMilderFailure(t *testing.T) {
+	n := newNetwork()
+	on(n, func(_ int32, _ *kafka.DeleteRecordsRequest, resp *kafka.DeleteRecordsResponse) error {
+		resp.Topics[0].Partitions[0].ErrorCode = kerror.OperationNotAttempted
+		return nil
+	})
+	req := kafka.NewDeleteRecordsRequest()
+	for _, name := range []string{"missing", "t"} {
+		topic := kwire.Add(&req.Topics)
+		topic.Name = name
+		kwire.Add(&topic.Partitions).Offset = 1
+	}
+
+	_, err := kapi.Ask(t.Context(), n.connect(t, 0), req)
+
+	wantOnlyCode(t, err, kerror.UnknownTopicOrPartition, kerror.OperationNotAttempted)
+	wantErrorText(t, err, `OPERATION_NOT_ATTEMPTED (topic "t", partition 0)`)
+}
+
 func TestOneBrokerHidesNoFailureOfAnother(t *testing.T) {
 	n := newNetwork()
 	on(n, func(node int32, _ *kafka.ListGroupsRequest, _ *kafka.ListGroupsResponse) error {
