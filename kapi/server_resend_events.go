@@ -1,0 +1,109 @@
+package kapi
+
+import (
+	"reflect"
+	"slices"
+
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kreflect"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// This file tells the table of server_resend.go what has happened to logs and producers outside Produce.
+
+// Restore tells the server that a partition has a batch at an offset, so that no handler gets the batch
+// again if its producer resends it; see [Handle]. After a restart, or when you take over a partition from
+// another node, call it for the batches of the last few minutes, oldest first. It reads only the 61 bytes
+// of the batch's header, and recognizes only a batch that still has its producer's checksum. It ignores
+// batches without sequence numbers, such as the markers of transactions.
+//
+// An empty batch means that the partition ends at offset, so the server forgets the batches from there on.
+// Pass that if you truncate a log, or if it is deleted other than by this server's handler for DeleteTopics.
+// It takes time for each producer of any partition.
+//
+// Restore is safe for concurrent use, also in a handler.
+func (s *Server) Restore(topic string, topicID kwire.UUID, partition int32, offset int64, batch []byte) {
+	hashes := producedPartition{topic, &topicID, partition}.hashes()
+	if len(batch) == 0 {
+		s.resends.forget(offset, func(p partitionHash) bool { return slices.Contains(hashes[:], p) })
+		return
+	}
+
+	b, isSequenced := readSequence(batch)
+	if !isSequenced {
+		return
+	}
+	for _, b.partition = range hashes {
+		s.resends.restore(b.batchSource, receipt{b.batchID, offset, -1}, s.accepted.Load())
+	}
+}
+
+// hashes returns the hashes of p for all versions of Produce.
+func (p producedPartition) hashes() [2]partitionHash {
+	return [...]partitionHash{p.hash(0), p.hash(produceByIDFrom)}
+}
+
+// restore adds the receipt for a batch that another node or process has stored. The producer has been
+// there since it last used a connection of this server, so what is stuck in one of those is outdated,
+// and the next batch on any is like the first.
+func (t *resendTable) restore(source batchSource, r receipt, accepted uint64) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	state := t.sources.touch(source)
+	state.add(r, accepted+1, accepted)
+	state.newest = 0
+}
+
+// forget removes the receipts from an offset on, in the partitions that match. A receipt without an offset counts as 0.
+func (t *resendTable) forget(from int64, matches func(partitionHash) bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for source, state := range t.sources.all {
+		if matches(source.partition) {
+			state.receipts = slices.DeleteFunc(state.receipts, func(r receipt) bool { return max(r.offset, 0) >= from })
+		}
+	}
+}
+
+// forgetTopics takes a response to DeleteTopics. A new topic with the same name has none of the batches.
+func (t *resendTable) forgetTopics(resp kwire.Message) {
+	deleted, lacksName := map[uint64]bool{}, false
+	forEach(body(resp), "Responses", func(topic reflect.Value) {
+		if intValue(topic.FieldByName("ErrorCode")) != int64(kerror.None) {
+			return
+		}
+
+		name, id := stringValue(topic.FieldByName("Name")).Value, uuidValue(topic.FieldByName("TopicId"))
+		lacksName = lacksName || name == "" // so it may be any topic
+		for _, p := range (producedPartition{topic: name, topicID: &id}).hashes() {
+			deleted[p.topic] = true
+		}
+	})
+
+	if len(deleted) > 0 {
+		t.forget(0, func(p partitionHash) bool { return lacksName || deleted[p.topic] })
+	}
+}
+
+// noteProducer takes a request for InitProducerId and its response, to learn whether producers share an ID.
+func (t *resendTable) noteProducer(req, resp kwire.Message) {
+	if code, _ := kreflect.ErrorCode(resp); code != kerror.None {
+		return
+	}
+
+	// A transactional producer that repeats its request for a higher epoch gets the same one again.
+	before, after := producerIn(req), producerIn(resp)
+	isRenewal := field(req, "ProducerId").IsValid() && after.id == before.id && after.epoch > before.epoch
+
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	wasIssued := t.issued.touch(after)
+	if *wasIssued && !isRenewal {
+		*t.shared.touch(after.id) = true
+	}
+	*wasIssued = true
+}
+
+func producerIn(m kwire.Message) producerEpoch {
+	return producerEpoch{intValue(field(m, "ProducerId")), int16(intValue(field(m, "ProducerEpoch")))}
+}
