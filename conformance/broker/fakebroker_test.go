@@ -73,6 +73,19 @@ func TestFakeBroker(t *testing.T) {
 	}
 }
 
+// The fake broker accepts and refuses the sequence numbers of a running producer as the real one does.
+func TestFakeBrokerSequences(t *testing.T) {
+	const topic = "faked-sequences"
+	conns := dialBoth(t, topic)
+
+	// A gap is followed by the right batch. A second gap would get the code of kapi.Server.
+	for _, step := range [][2]int32{{0, 0}, {0, 2}, {0, 1}, {0, 2}, {1, 3}, {1, 0}, {1, 1}} {
+		producer := &records.Producer{ID: 1 << 41, Epoch: int16(step[0]), BaseSequence: step[1]}
+		batch := batchOf(t, &records.BuilderOptions{Producer: producer}, 1, 1000)
+		compareResponses(t, conns, 7, produceTo(topic, kwire.UUID{}, 0, batch))
+	}
+}
+
 // The fake broker reports unknown topics and group members as the real one does.
 func TestFakeBrokerErrors(t *testing.T) {
 	const group, member = "never-joined", "member"
