@@ -15,68 +15,69 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// callOfHandler stands for a call of handler.serve, whose name other functions share.
-const callOfHandler = "serve(ctx, h, req, resp)"
+// A function is known by its name and its number of parameters, which spares the test a type check.
+type function struct {
+	name   string
+	params int
+}
 
-// usersByName maps each name in the source of the server and the gateway to the functions that use it.
-func usersByName() map[string][]string {
-	users := map[string][]string{}
+// callersInServer returns the callers of each function in the source of the server and the gateway.
+func callersInServer() map[function][]function {
+	callers := map[function][]function{}
 	for _, path := range slices.Concat(must(filepath.Glob("server*.go")), must(filepath.Glob("gateway*.go"))) {
 		if strings.HasSuffix(path, "_test.go") {
 			continue
 		}
 		for _, decl := range must(parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)).Decls {
 			if f, isFunc := decl.(*ast.FuncDecl); isFunc {
-				for _, name := range namesIn(f.Body) {
-					users[name] = append(users[name], f.Name.Name)
+				for _, callee := range callsIn(f.Body) {
+					callers[callee] = append(callers[callee], function{f.Name.Name, f.Type.Params.NumFields()})
 				}
 			}
 		}
 	}
-	return users
+	return callers
 }
 
-// namesIn returns the functions that body calls, and the methods and fields that it refers to.
-func namesIn(body ast.Node) (names []string) {
+func callsIn(body ast.Node) (callees []function) {
 	for node := range ast.Preorder(body) {
-		switch node := node.(type) {
+		call, isCall := node.(*ast.CallExpr)
+		if !isCall {
+			continue
+		}
+		switch f := call.Fun.(type) {
+		case *ast.Ident:
+			callees = append(callees, function{f.Name, len(call.Args)})
 		case *ast.SelectorExpr:
-			names = append(names, node.Sel.Name)
-		case *ast.CallExpr:
-			if f, isPlain := node.Fun.(*ast.Ident); isPlain {
-				names = append(names, f.Name)
-			}
-			if f, isField := node.Fun.(*ast.SelectorExpr); isField && f.Sel.Name == "serve" && len(node.Args) == 4 {
-				names = append(names, callOfHandler)
-			}
+			callees = append(callees, function{f.Sel.Name, len(call.Args)})
 		}
 	}
-	return names
+	return callees
 }
 
 // The test follows the callers of whatever acts for a client. Each chain must end in process, which asks the gates.
 func TestEveryPathPassesTheGates(t *testing.T) {
-	users, seen := usersByName(), map[string]bool{}
-	var follow func(chain ...string)
-	follow = func(chain ...string) {
-		name := chain[0]
-		if name == "process" || seen[name] {
+	callers, seen := callersInServer(), map[function]bool{{"process", 2}: true}
+	var follow func(f function, path string)
+	follow = func(f function, path string) {
+		if seen[f] {
 			return
 		}
-		seen[name] = true
+		seen[f] = true
 
-		if ast.IsExported(name) || len(users[name]) == 0 {
-			t.Errorf("this path does not pass serverCall.process: %s", strings.Join(chain, " → "))
+		if ast.IsExported(f.name) || len(callers[f]) == 0 {
+			t.Errorf("this path does not pass serverCall.process: %s", path)
 			return
 		}
-		for _, user := range users[name] {
-			follow(slices.Concat([]string{user}, chain)...)
+		for _, caller := range callers[f] {
+			follow(caller, caller.name+" → "+path)
 		}
 	}
 
-	for _, name := range []string{callOfHandler, "forward", "applyPolicy", "authenticate"} {
-		follow(name)
-	}
+	follow(function{"serve", 4}, "a handler")
+	follow(function{"forward", 4}, "forward")
+	follow(function{"applyPolicy", 3}, "applyPolicy")
+	follow(function{"authenticate", 2}, "authenticate")
 }
 
 func TestNoHandlerServesAStranger(t *testing.T) {
