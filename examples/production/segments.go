@@ -109,7 +109,7 @@ func (s *storage) loadSegment(path string, restore restoreFunc) (size int64, err
 }
 
 // isTorn reports whether tail is what a crash leaves of a write: the start of a batch, and after a
-// power failure perhaps zeros.
+// power failure perhaps zeros. A corrupt length in the last MiB looks the same, so log what you drop.
 func isTorn(tail []byte) bool {
 	written := bytes.TrimRight(tail, "\x00")
 	_, _, err := records.ReadBatch(written, nil)

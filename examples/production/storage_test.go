@@ -69,6 +69,12 @@ func TestOpenStorage(t *testing.T) {
 				t.Fatalf("error %v; restored batches (-want +got):\n%s", err, diff)
 			}
 
+			for name := range tt.files {
+				if size := len(must(os.ReadFile(filepath.Join(dir, name)))); size%len(batch) != 0 {
+					t.Errorf("%s still has a torn batch, and %d bytes", name, size)
+				}
+			}
+
 			// The log goes on from there, and opens again.
 			next := store(t, s, twoRecords)
 			s.close()
