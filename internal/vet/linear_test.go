@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-// longFunctions has the bodies of functions that the stale rule must check in linear time.
+// longFunctions has the bodies of functions that the stale and reader rules must check in linear time.
 // Each repeats a statement, in which # stands for the number of the repetition.
 var longFunctions = []struct{ start, repeated, end string }{
 	{repeated: "t# := req.Topics[#]; use(t#.Name)"},
@@ -26,16 +26,22 @@ var longFunctions = []struct{ start, repeated, end string }{
 		repeated: "if pointers[name] == nil { pointers[name] = kwire.Add(&req.Topics) }; kwire.Add(&pointers[name].Partitions)",
 		end:      "}",
 	},
+	{start: "for {", repeated: "r# := cluster.Reader(names[0], #); r#.Fetch(nil, offset)", end: "}"},
+	{start: "var r *kapi.Reader; for {", repeated: "r = cluster.Reader(names[0], #); r.Fetch(nil, offset)", end: "}"},
+	{start: "var p int32; for {", repeated: "for p = range 9 { cluster.Reader(names[#], p).Fetch(nil, offset) }", end: "}"},
 }
 
 const longFunctionsHeader = `package p
 
 import (
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kwire"
 )
 
 var (
+	cluster  *kapi.Cluster
+	offset   int64
 	names    []string
 	byName   map[string]kafka.DeleteRecordsRequestTopic
 	pointers map[string]*kafka.DeleteRecordsRequestTopic
