@@ -26,10 +26,18 @@ type broker struct {
 // capacity returns the requests that b can serve in a second.
 func (b broker) capacity() float64 { return float64(b.workers) / b.service.Seconds() }
 
+// A server is a running broker.
+type server struct {
+	kapi.Server
+	slowdown atomic.Int64 // the time that each Produce request takes in addition
+	quota    quota
+}
+
 // start starts a server on loopback.
-func (b broker) start() (*kapi.Server, error) {
-	s, work := new(kapi.Server), b.newWorkers()
-	kapi.Handle(s, func(_ *kapi.RequestHeader, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
+func (b broker) start() (*server, error) {
+	s, work := new(server), b.newWorkers()
+	s.ConnContext = withMute
+	kapi.Handle(&s.Server, func(_ *kapi.RequestHeader, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
 		resp.Brokers = []kafka.MetadataResponseBroker{{NodeId: clients.Node, Host: "127.0.0.1", Port: int32(s.Addr().Port)}}
 		resp.Topics = nil
 		topic := kwire.Add(&resp.Topics)
@@ -37,12 +45,14 @@ func (b broker) start() (*kapi.Server, error) {
 		kwire.Add(&topic.Partitions).LeaderId = clients.Node
 		return nil
 	})
-	kapi.Handle(s, func(_ *kapi.RequestHeader, _ *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+	kapi.HandleContext(&s.Server, func(ctx context.Context, _ *kapi.RequestHeader, _ *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+		resp.ThrottleTimeMs = int32(s.quota.charge(ctx).Milliseconds())
+		time.Sleep(time.Duration(s.slowdown.Load()))
 		work()
 		resp.Responses[0].PartitionResponses[0].BaseOffset = 1
 		return nil
 	})
-	kapi.Handle(s, func(_ *kapi.RequestHeader, _ *kafka.ListOffsetsRequest, resp *kafka.ListOffsetsResponse) error {
+	kapi.Handle(&s.Server, func(_ *kapi.RequestHeader, _ *kafka.ListOffsetsRequest, resp *kafka.ListOffsetsResponse) error {
 		work()
 		resp.Topics[0].Partitions[0].Offset = 1
 		return nil
@@ -72,7 +82,7 @@ func (b broker) newWorkers() (work func()) {
 // A setup is a client with a server of its own.
 type setup struct {
 	clients.Client
-	server *kapi.Server
+	server *server
 	dials  atomic.Int64
 }
 

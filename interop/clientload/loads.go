@@ -29,7 +29,7 @@ func (w *window) rate() float64 { return float64(w.succeeded.Load()) / w.to.Sub(
 
 // An overload starts calls at a steady rate, whether or not earlier ones have finished.
 type overload struct {
-	broker
+	capacity    float64       // of the broker, in requests a second
 	listOffsets bool          // instead of Produce
 	limit       time.Duration // after which a call gives up
 	cancels     bool          // instead of having a deadline
@@ -42,7 +42,7 @@ func (o overload) goodput(s *setup, span time.Duration) float64 {
 	if o.listOffsets {
 		call = s.ListOffsets
 	}
-	interval := time.Duration(float64(time.Second) / o.multiple / o.capacity())
+	interval := time.Duration(float64(time.Second) / o.multiple / o.capacity)
 
 	var calls sync.WaitGroup
 	w := newWindow(span)
@@ -55,7 +55,7 @@ func (o overload) goodput(s *setup, span time.Duration) float64 {
 		})
 	}
 	calls.Wait()
-	return w.rate() / o.capacity()
+	return w.rate() / o.capacity
 }
 
 func giveUpAfter(limit time.Duration, cancels bool) (context.Context, context.CancelFunc) {
@@ -111,4 +111,57 @@ func amongOthers(s *setup, rtt time.Duration, cancels bool) (dials, failed int64
 	}
 	others.Wait()
 	return s.dials.Load(), failures.Load()
+}
+
+// produceWithin makes a call with a deadline, and reports whether it succeeded.
+func produceWithin(s *setup, limit time.Duration) bool {
+	ctx, cancel := context.WithTimeout(context.Background(), limit)
+	defer cancel()
+	return s.Produce(ctx) == nil
+}
+
+// burst makes as many concurrent calls as fill the pipelines of kapi.
+func burst(s *setup, limit time.Duration) {
+	var calls sync.WaitGroup
+	for range 1000 {
+		calls.Go(func() { produceWithin(s, limit) })
+	}
+	calls.Wait()
+}
+
+// warmUp lets a client open its connections, and learn that the broker is fast.
+func warmUp(s *setup) { callRate(s, 32, 500*ms) }
+
+// timeToSuccess makes one call after another, and returns when the first succeeded. It gives up after patience.
+func timeToSuccess(s *setup, limit, patience time.Duration) (took time.Duration, succeeded bool) {
+	start := time.Now()
+	for !succeeded && time.Since(start) < patience {
+		succeeded = produceWithin(s, limit)
+	}
+	return time.Since(start), succeeded
+}
+
+// A steadyLoad has callers that each make one call after another.
+type steadyLoad struct {
+	callers        int
+	stagger, limit time.Duration // between the callers' starts, and for each call
+}
+
+// failures returns how many calls failed, and how many started within span.
+func (l steadyLoad) failures(s *setup, span time.Duration) (failed, calls int64) {
+	var failures, started atomic.Int64
+	var callers sync.WaitGroup
+	end := time.Now().Add(span)
+	for range l.callers {
+		callers.Go(func() {
+			for time.Now().Before(end) {
+				if started.Add(1); !produceWithin(s, l.limit) {
+					failures.Add(1)
+				}
+			}
+		})
+		time.Sleep(l.stagger)
+	}
+	callers.Wait()
+	return failures.Load(), started.Load()
 }

@@ -1,7 +1,8 @@
-// Clientload measures kapi's client beside franz-go: under overload, on a slow link, with canceled
-// calls, and its CPU time. It prints the tables of "Clients" in docs/reference/performance.md.
+// Clientload measures kapi's client beside franz-go: under overload, with a broker that changes, under a
+// steady load, on a slow link, with canceled calls, and its CPU time. It prints the tables of "Clients"
+// in docs/reference/performance.md.
 //
-//	go run ./clientload [-only overload|link|cancel|cpu] [-base CHECKOUT]
+//	go run ./clientload [-only TABLE,...] [-base CHECKOUT]
 package main
 
 import (
@@ -30,19 +31,22 @@ type report struct {
 
 func main() {
 	r := report{out: os.Stdout}
-	only := flag.String("only", "", "print only this `table`: overload, link, cancel or cpu")
+	only := flag.String("only", "overload,change,steady,link,cancel,cpu", "the `tables` to print")
 	flag.DurationVar(&r.span, "span", 3*time.Second, "how long to measure each load, after as long a warmup")
 	flag.IntVar(&r.calls, "calls", 30_000, "the calls in each sample of CPU time")
 	flag.IntVar(&r.passes, "passes", 7, "the samples of CPU time")
 	flag.StringVar(&r.base, "base", "", "also measure the CPU time of kapi in this `checkout` of kgen")
 	flag.Parse()
 
-	tables := map[string]func() error{"overload": r.overload, "link": r.link, "cancel": r.cancel, "cpu": r.cpu}
-	names := []string{"overload", "link", "cancel", "cpu"}
-	if *only != "" {
-		names = []string{*only}
+	tables := map[string]func() error{
+		"overload": r.overload,
+		"change":   r.change,
+		"steady":   r.steady,
+		"link":     r.link,
+		"cancel":   r.cancel,
+		"cpu":      r.cpu,
 	}
-	for _, name := range names {
+	for name := range strings.SplitSeq(*only, ",") {
 		if tables[name] == nil {
 			log.Fatalf("unknown table %q", name)
 		}
@@ -81,16 +85,17 @@ func (r report) compare(title string, b broker, measure func(*setup) string) err
 func (r report) overload() error {
 	r.header("broker and load", clients.Names...)
 	for _, load := range []struct {
-		title string
+		title  string
+		broker broker
 		overload
 	}{
-		{"1 worker, 5 ms, round trip 20 ms", overload{broker: broker{1, 5 * ms, 20 * ms}, limit: 500 * ms}},
-		{"the same, ListOffsets", overload{broker: broker{1, 5 * ms, 20 * ms}, limit: 500 * ms, listOffsets: true}},
-		{"8 workers, 40 ms, loopback", overload{broker: broker{8, 40 * ms, 0}, limit: 500 * ms}},
-		{"4 workers, 20 ms, round trip 150 ms", overload{broker: broker{4, 20 * ms, 150 * ms}, limit: time.Second}},
+		{"1 worker, 5 ms, round trip 20 ms", broker{1, 5 * ms, 20 * ms}, overload{limit: 500 * ms}},
+		{"the same, ListOffsets", broker{1, 5 * ms, 20 * ms}, overload{limit: 500 * ms, listOffsets: true}},
+		{"8 workers, 40 ms, loopback", broker{8, 40 * ms, 0}, overload{limit: 500 * ms}},
+		{"4 workers, 20 ms, round trip 150 ms", broker{4, 20 * ms, 150 * ms}, overload{limit: time.Second}},
 	} {
 		for _, end := range []string{"deadlines", "cancellations"} {
-			load.cancels = end == "cancellations"
+			load.capacity, load.cancels = load.broker.capacity(), end == "cancellations"
 			err := r.compare(load.title+"; "+end, load.broker, func(s *setup) string {
 				threefold, tenfold := load.overload, load.overload
 				threefold.multiple, tenfold.multiple = 3, 10
@@ -102,6 +107,42 @@ func (r report) overload() error {
 		}
 	}
 	return nil
+}
+
+func (r report) change() error {
+	const perSecond, limit = 100, time.Second
+	fast := broker{rtt: 100 * ms}
+	underQuota := func(multiple float64) func(*setup) string {
+		return func(s *setup) string {
+			warmUp(s)
+			s.server.quota.limit(perSecond)
+			load := overload{capacity: perSecond, limit: limit, multiple: multiple}
+			return fmt.Sprintf("%.0f%%", 100*load.goodput(s, r.span))
+		}
+	}
+	afterSlowdown := func(s *setup) string {
+		warmUp(s)
+		s.server.slowdown.Store(int64(300 * ms))
+		burst(s, limit)
+		if took, succeeded := timeToSuccess(s, limit, 2*r.span); succeeded {
+			return fmt.Sprintf("%.1f s", took.Seconds())
+		}
+		return fmt.Sprintf("over %g s", 2*r.span.Seconds())
+	}
+
+	r.header("change and load", clients.Names...)
+	return errors.Join(
+		r.compare("a quota of 100 requests a second, 3 times as many calls: share of the quota", fast, underQuota(3)),
+		r.compare("the same, 10 times as many calls", fast, underQuota(10)),
+		r.compare("300 ms for each request, a burst of 1,000 calls: time from its end to a success", fast, afterSlowdown))
+}
+
+func (r report) steady() error {
+	r.header("deadlines of a second: calls that fail", clients.Names...)
+	return r.compare("32 callers, 400 ms for each request", broker{service: 400 * ms}, func(s *setup) string {
+		failed, calls := steadyLoad{callers: 32, stagger: 25 * ms, limit: time.Second}.failures(s, 2*r.span)
+		return fmt.Sprintf("%d of %d", failed, calls)
+	})
 }
 
 func (r report) link() error {

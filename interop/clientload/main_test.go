@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/kgen-go/kgen/interop/clientload/internal/clients"
@@ -38,4 +39,43 @@ func TestWindowCountsOnlySuccessesWhileOpen(t *testing.T) {
 	if got, want := [2]float64{open.rate(), warming.rate()}, [2]float64{1.0 / 7200, 0}; got != want {
 		t.Errorf("got the rates %v, want %v", got, want)
 	}
+}
+
+func TestQuotaMutesEachConnectionUntilItsRequestIsPaid(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var q quota
+		q.limit(1)
+		a, b := withMute(t.Context(), nil), withMute(t.Context(), nil)
+		start := time.Now()
+
+		got := [4]time.Duration{q.charge(a), q.charge(b), q.charge(a), time.Since(start)}
+
+		if want := [4]time.Duration{900 * ms, 1900 * ms, 2000 * ms, 900 * ms}; got != want {
+			t.Errorf("got the throttles and the wait %v, want %v", got, want)
+		}
+	})
+}
+
+func TestLoadsCountFailures(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, recovers := new(setup), time.Time{}
+		s.Produce = func(ctx context.Context) error {
+			if time.Now().Before(recovers) {
+				<-ctx.Done()
+			} else {
+				time.Sleep(500 * ms)
+			}
+			return ctx.Err()
+		}
+
+		recovers = time.Now().Add(2 * time.Second)
+		if failed, calls := (steadyLoad{callers: 2, limit: time.Second}).failures(s, 3*time.Second); failed != 4 || calls != 8 {
+			t.Errorf("%d of %d calls failed, want 4 of 8", failed, calls)
+		}
+
+		recovers = time.Now().Add(2 * time.Second)
+		if took, succeeded := timeToSuccess(s, time.Second, time.Minute); took != 2500*ms || !succeeded {
+			t.Errorf("timeToSuccess = %v, %t, want 2.5s, true", took, succeeded)
+		}
+	})
 }
