@@ -20,6 +20,8 @@ type changingBroker struct {
 	service  time.Duration // for each request
 	cost     time.Duration // the part of a quota that each request uses up
 	paidAt   time.Time     // when the requests so far are within that quota
+	work     time.Duration // for each request, by one worker that all connections share
+	freeAt   time.Time     // of that worker
 	executed int
 }
 
@@ -31,7 +33,8 @@ func (b *changingBroker) produce(ctx context.Context, _ *header, _ *kafka.Produc
 	b.update(func() {
 		b.executed++
 		b.paidAt = time.Now().Add(max(0, time.Until(b.paidAt)) + b.cost)
-		service, *mutedUntil = b.service, b.paidAt
+		b.freeAt = time.Now().Add(max(0, time.Until(b.freeAt)) + b.work)
+		service, *mutedUntil = time.Until(b.freeAt)+b.service, b.paidAt
 	})
 	resp.Responses[0].PartitionResponses[0].BaseOffset = -1
 	resp.ThrottleTimeMs = int32(time.Until(*mutedUntil).Milliseconds())
@@ -47,9 +50,9 @@ type tcpLikeConn struct {
 	resets, closed atomic.Bool
 }
 
-func newTCPLikeConn(far net.Conn) *tcpLikeConn {
+func newTCPLikeConn(far net.Conn, rtt time.Duration) *tcpLikeConn {
 	c := &tcpLikeConn{far: far}
-	c.Conn = slowlink.Delay(farEnd{far, &c.closed}, roundTrip)
+	c.Conn = slowlink.Delay(farEnd{far, rtt, &c.closed}, rtt)
 	return c
 }
 
@@ -68,13 +71,14 @@ func (c *tcpLikeConn) Close() error {
 // A farEnd leads from a tcpLikeConn to the broker.
 type farEnd struct {
 	net.Conn
+	rtt    time.Duration
 	closed *atomic.Bool // the client's end
 }
 
 func (c farEnd) Read(p []byte) (int, error) {
 	n, err := c.Conn.Read(p)
 	if c.closed.Load() {
-		c.closeAfter(roundTrip)
+		c.closeAfter(c.rtt)
 	}
 	return n, err
 }
@@ -92,7 +96,7 @@ type tlsLikeConn struct{ net.Conn }
 func (c tlsLikeConn) NetConn() net.Conn { return c.Conn }
 
 // simulateChange runs f with a cluster whose 16 connections each have room for 64 requests.
-func simulateChange(t *testing.T, f func(t *testing.T, b *changingBroker, c *kapi.Cluster)) {
+func simulateChange(t *testing.T, rtt time.Duration, f func(t *testing.T, b *changingBroker, c *kapi.Cluster)) {
 	simulate(t, 1, func(t *testing.T, sim *simulation) {
 		b := &changingBroker{simulation: sim}
 		kapi.HandleContext(&sim.brokers[0].server, b.produce)
@@ -103,7 +107,7 @@ func simulateChange(t *testing.T, f func(t *testing.T, b *changingBroker, c *kap
 				if err != nil {
 					return nil, err
 				}
-				return tlsLikeConn{newTCPLikeConn(conn)}, nil
+				return tlsLikeConn{newTCPLikeConn(conn, rtt)}, nil
 			},
 		})
 		wantAtMost(t, "failed calls", burst(100, time.Minute, c, callProduce), 0)
@@ -117,7 +121,7 @@ func TestQuotaGoesToCallsThatWait(t *testing.T) {
 	const capacity, seconds = 20, 20
 	for name, multiple := range map[string]int{"threefold": 3, "tenfold": 10} {
 		t.Run(name, func(t *testing.T) {
-			simulateChange(t, func(t *testing.T, b *changingBroker, c *kapi.Cluster) {
+			simulateChange(t, roundTrip, func(t *testing.T, b *changingBroker, c *kapi.Cluster) {
 				b.update(func() { b.cost = time.Second / capacity })
 
 				got := offer(multiple*capacity, seconds, c, callProduce)
@@ -130,6 +134,23 @@ func TestQuotaGoesToCallsThatWait(t *testing.T) {
 	}
 }
 
+// If the depth followed each round trip's responses, it would swing between an idle broker and a long
+// queue at the broker.
+func TestPipelinesSettleUnderSlightOverload(t *testing.T) {
+	const capacity, seconds = 200, 10
+	withinSecond := func(_ context.Context, c *kapi.Cluster) error { return within(time.Second, c, callProduce) }
+	simulateChange(t, transit, func(t *testing.T, b *changingBroker, c *kapi.Cluster) {
+		b.update(func() { b.work, b.service = time.Second/capacity, 15*time.Millisecond })
+		offer(capacity*5/4, seconds/2, c, withinSecond)
+
+		got := offer(capacity*5/4, seconds, c, withinSecond)
+
+		if want := capacity * seconds * 9 / 10; got < want {
+			t.Errorf("%d calls succeeded, want at least %d", got, want)
+		}
+	})
+}
+
 // The broker would need 100 s for the burst under the quota, and 19 s after the slowdown. After the
 // single throttle, it would need less than a round trip.
 func TestBrokerDoesNotWorkThroughBurstThatHasLeft(t *testing.T) {
@@ -140,7 +161,7 @@ func TestBrokerDoesNotWorkThroughBurstThatHasLeft(t *testing.T) {
 	}
 	for name, change := range tests {
 		t.Run(name, func(t *testing.T) {
-			simulateChange(t, func(t *testing.T, b *changingBroker, c *kapi.Cluster) {
+			simulateChange(t, roundTrip, func(t *testing.T, b *changingBroker, c *kapi.Cluster) {
 				const calls = 1000
 				b.update(func() { change(b) })
 
