@@ -11,6 +11,7 @@ import (
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/testing/neighbor"
 	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kapi/internal/fixtures/private"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
@@ -154,5 +155,25 @@ func TestGatewayDropsUnknownTagsOfHeader(t *testing.T) {
 
 	if !tags.IsEmpty() {
 		t.Errorf("the broker got the tags %v", tags)
+	}
+}
+
+// Locate and Move reuse the keys of Fetch and DescribeConfigs, whose rules do not apply to them.
+func TestGatewayConfinesNamesInProgramsOwnAPI(t *testing.T) {
+	g := newPipedGateway(t, kapi.Gateway{Tenant: tenantRed}, emptyResponse)
+	kapi.Handle(g.server, func(*header, *private.LocateRequest, *private.LocateResponse) error { return nil })
+	kapi.Handle(g.server, func(_ *header, _ *private.MoveRequest, resp *private.MoveResponse) error {
+		resp.Team, resp.Pairs = "red.team", []private.MoveResponsePair{{From: "red.a", To: "red.b"}, {From: "red.a", To: "blue.b"}}
+		return nil
+	})
+	located, moved := new(private.LocateResponse), new(private.MoveResponse)
+
+	err := errors.Join(g.call(new(private.LocateRequest), located, 1), g.call(new(private.MoveRequest), moved, 1))
+
+	if err != nil || located.ErrorCode != kerror.None {
+		t.Fatalf("got %v and %v", kapi.Log(located), err)
+	}
+	if diff := cmp.Diff(&private.MoveResponse{Team: "team", Pairs: []private.MoveResponsePair{{From: "a", To: "b"}}}, moved); diff != "" {
+		t.Errorf("the response differs (-want +got):\n%s", diff)
 	}
 }
