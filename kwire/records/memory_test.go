@@ -173,12 +173,12 @@ func TestCheckProduceChecksHeaders(t *testing.T) {
 	}
 }
 
-// hugeBatches returns a batch for each codec that decompresses to 5 MiB.
-func hugeBatches(t *testing.T) map[Codec][]byte {
+// hugeBatches returns a batch for each codec whose record has a value of the given size.
+func hugeBatches(t *testing.T, size int) map[Codec][]byte {
 	t.Helper()
 	batches := map[Codec][]byte{}
 	for _, codec := range []Codec{Gzip, Snappy, LZ4, Zstd} {
-		data, err := Build(&BuilderOptions{Codec: codec, MaxBytes: 6 << 20}, Record{Value: make([]byte, 5<<20)})
+		data, err := Build(&BuilderOptions{Codec: codec, MaxBytes: 2 * size}, Record{Value: make([]byte, size)})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -188,16 +188,35 @@ func hugeBatches(t *testing.T) map[Codec][]byte {
 }
 
 func TestCheckProduceAcceptsHugeBatches(t *testing.T) {
-	for codec, data := range hugeBatches(t) {
+	for codec, data := range hugeBatches(t, 5<<20) {
 		if code, err := CheckProduce(data); err != nil {
 			t.Errorf("%v: got %v, %v", codec, code, err)
 		}
 	}
 }
 
+func TestCheckProduceTakesOneBufferForLargestBatches(t *testing.T) {
+	if testing.Short() {
+		t.Skip("decompresses hundreds of MiB")
+	}
+	for codec, data := range hugeBatches(t, 127<<20) {
+		if len(data) > DefaultMaxBytes {
+			continue // snappy compresses too little
+		}
+		before := alloc.InUse()
+
+		var err error
+		allocated := alloc.Bytes(func() { _, err = CheckProduce(data) })
+
+		if kept := alloc.InUse() - before; err != nil || allocated > 256<<20 || kept > 16<<20 {
+			t.Errorf("%v: got the error %v, allocated %d bytes and kept %d; want none, under 256 MiB and under 16 MiB", codec, err, allocated, kept)
+		}
+	}
+}
+
 func TestCheckProduceDecompressesOneHugeBatchAtATime(t *testing.T) {
 	const callers = 8
-	huge, usual := hugeBatches(t)[Gzip], buildWith(t, Gzip, labeled("usual", 100))
+	huge, usual := hugeBatches(t, 5<<20)[Gzip], buildWith(t, Gzip, labeled("usual", 100))
 	before := alloc.InUse()
 
 	hugeBatch.Lock() // as if another call were checking one
