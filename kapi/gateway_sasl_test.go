@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -113,7 +114,11 @@ func TestGatewayDecodesManyElementsOnlyForWhomBrokerServes(t *testing.T) {
 	r.server.MaxElements = 10_000
 	r.start()
 	groups := func(n int) *kafka.DescribeGroupsRequest {
-		return &kafka.DescribeGroupsRequest{Groups: make([]string, n)}
+		req := kafka.NewDescribeGroupsRequest()
+		for i := range n {
+			req.Groups = append(req.Groups, strconv.Itoa(i))
+		}
+		return req
 	}
 
 	resp := must(kapi.Do(must(r.open(loginOf("alice"))), groups(10_000)))
