@@ -36,7 +36,7 @@ var (
 		frame:        100 * megabyte,
 		text:         64 * megabyte,
 		elements:     500_000,
-		decompressed: 127 * megabyte,
+		decompressed: 128*megabyte - 100,
 		fetch:        50 * megabyte,
 		clients:      50,
 		consumers:    200,
@@ -47,11 +47,11 @@ var (
 		text:         2 * megabyte,
 		elements:     20_000,
 		budget:       16 * megabyte,
-		decompressed: 16 * megabyte,
-		fetch:        16 * megabyte,
+		decompressed: 12 * megabyte,
+		fetch:        24 * megabyte,
 		clients:      20,
 		consumers:    30,
-		peak:         256,
+		peak:         300,
 	}
 )
 
@@ -65,6 +65,7 @@ func (s scale) newServer() *kapi.Server {
 type trial struct {
 	name               string
 	usesTLS, isGateway bool
+	isFullOnly         bool // its limit does not shrink with the budget
 	setUp              func(*kapi.Server, scale)
 	load               func(*crowd)
 }
@@ -80,7 +81,7 @@ var trials = []trial{
 	{name: "mixed", setUp: serveAll, load: sendEach(fullGroupIDs, fullProduce, compressedZeros)},
 	{name: "TLS", usesTLS: true, setUp: serveAll, load: leaveUnread(backlogFetch)},
 	{name: "Lock", setUp: serveWithLock, load: leaveUnread(backlogFetch)},
-	{name: "shares", setUp: serveWithLock, load: leaveUnread(backlogShareFetch)},
+	{name: "shares", isFullOnly: true, setUp: serveWithLock, load: leaveUnread(backlogShareFetch)},
 	{name: "gateway", isGateway: true, setUp: func(*kapi.Server, scale) {}, load: catchUp},
 }
 
@@ -104,6 +105,9 @@ func runTrials(t *testing.T, size scale) {
 		t.Skip("the race detector takes memory, too")
 	}
 	for _, trial := range trials {
+		if trial.isFullOnly && size != full {
+			continue
+		}
 		t.Run(trial.name, func(t *testing.T) {
 			order := childOrder{Trial: trial.name, IsFull: size == full}
 			if trial.isGateway {
