@@ -8,8 +8,10 @@ import (
 	"encoding/binary"
 	"fmt"
 	"sync"
+	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/testing/alloc"
 	"github.com/kgen-go/kgen/kapi"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
@@ -158,4 +160,19 @@ func serveAll(s *kapi.Server, size scale) {
 func serveWithLock(s *kapi.Server, size scale) {
 	s.Lock = new(sync.Mutex)
 	serveAll(s, size)
+}
+
+// Doubling a buffer up to the limit would take four times as much.
+func TestCheckProduceTakesLittleMoreThanTheBatch(t *testing.T) {
+	if testing.Short() || alloc.Race {
+		t.Skip("it compresses 128 MiB")
+	}
+	batch := gzipBatch(1, full.decompressed, 0)
+
+	var err error
+	got := alloc.Bytes(func() { _, err = records.CheckProduce(batch) })
+
+	if err != nil || got > 256*megabyte {
+		t.Errorf("CheckProduce has allocated %d MiB, with the result %v", got/megabyte, err)
+	}
 }
