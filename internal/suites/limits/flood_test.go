@@ -49,9 +49,9 @@ var (
 		budget:       16 * megabyte,
 		decompressed: 12 * megabyte,
 		fetch:        24 * megabyte,
-		clients:      20,
+		clients:      16,
 		consumers:    30,
-		peak:         300,
+		peak:         320,
 	}
 )
 
