@@ -122,7 +122,8 @@ func backlogShareFetch(s scale) []byte {
 func refuse[Req, Resp any](*kapi.RequestHeader, Req, Resp) error { return kerror.NotController.Err() }
 
 func refuseAll(s *kapi.Server, _ scale) {
-	kapi.Handle(s, refuseGroups)
+	kapi.Handle(s, refuse[*kafka.StreamsGroupDescribeRequest, *kafka.StreamsGroupDescribeResponse])
+	kapi.Handle(s, refuse[*kafka.FindCoordinatorRequest, *kafka.FindCoordinatorResponse])
 	kapi.Handle(s, refuse[*kafka.FetchRequest, *kafka.FetchResponse])
 	kapi.Handle(s, refuse[*kafka.CreateTopicsRequest, *kafka.CreateTopicsResponse])
 }
@@ -144,8 +145,10 @@ func serveAll(s *kapi.Server, size scale) {
 		return nil
 	})
 
-	batch := must(records.Build(nil, records.Record{Value: make([]byte, storedBatchSize)}))
-	stored := sync.OnceValue(func() []byte { return bytes.Repeat(batch, size.fetch/len(batch)) })
+	stored := sync.OnceValue(func() []byte {
+		batch := must(records.Build(nil, records.Record{Value: make([]byte, storedBatchSize)}))
+		return bytes.Repeat(batch, size.fetch/len(batch))
+	})
 	read := func(maxBytes int32) []byte { return stored()[:min(len(stored()), int(maxBytes))] }
 	kapi.Handle(s, func(_ *kapi.RequestHeader, req *kafka.FetchRequest, resp *kafka.FetchResponse) error {
 		resp.Responses[0].Partitions[0].Records = read(req.MaxBytes)

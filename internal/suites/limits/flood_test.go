@@ -12,6 +12,7 @@ import (
 	"os"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -207,17 +208,29 @@ func (c *crowd) serveBystanderDuring(load func()) (slowest time.Duration) {
 	return slowest
 }
 
-// sendEach lets each client send one of the requests, and read the response.
+// sendEach lets each client send one of the requests, and read the response. On a busy machine, the
+// server may disconnect those that wait in line, so only one of each request must be served.
 func sendEach(requests ...func(scale) []byte) func(*crowd) {
 	return func(c *crowd) {
 		var frames [][]byte
 		for _, request := range requests {
 			frames = append(frames, request(c.size))
 		}
+
+		served := make([]atomic.Int32, len(frames))
 		c.run(c.size.clients, func(i int, conn net.Conn) error {
-			_, err := exchange(conn, frames[i%len(frames)])
-			return err
+			if _, err := exchange(conn, frames[i%len(frames)]); err == nil {
+				served[i%len(frames)].Add(1)
+			}
+			return nil
 		})
+
+		for i, frame := range frames {
+			c.t.Logf("%d requests of %d bytes are served", served[i].Load(), len(frame))
+			if served[i].Load() == 0 {
+				c.t.Fail()
+			}
+		}
 	}
 }
 

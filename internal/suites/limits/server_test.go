@@ -1,40 +1,49 @@
 package limits
 
 import (
+	"math/big"
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
-	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// emptyGroupIDs returns a request in which each byte gets a large result in the response.
-func emptyGroupIDs(t testing.TB) []byte {
-	req := &kafka.StreamsGroupDescribeRequest{GroupIds: make([]string, megabyte/16)}
-	frame, err := kafka.AppendRequest(nil, 0, "", req, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return frame[4:]
+const listLength = megabyte / 16
+
+// emptyGroupIDs returns a request in which each byte gets a large result in the server's refusal.
+func emptyGroupIDs(testing.TB) []byte {
+	return frameOf(&kafka.StreamsGroupDescribeRequest{GroupIds: make([]string, listLength)}, 0)[4:]
 }
 
-// answerWith returns a function that passes a frame to a server with one handler.
-func answerWith(handler func(*kapi.RequestHeader, *kafka.StreamsGroupDescribeRequest, *kafka.StreamsGroupDescribeResponse) error) func([]byte) error {
+// shortGroupIDs names each of the shortest IDs as often as a server allows.
+func shortGroupIDs(testing.TB) []byte {
+	const mentions = 10
+	req := kafka.NewStreamsGroupDescribeRequest()
+	for i := range int64(listLength) {
+		req.GroupIds = append(req.GroupIds, string(big.NewInt(i/mentions).Bytes()))
+	}
+	return frameOf(req, 0)[4:]
+}
+
+func emptyCoordinatorKeys(testing.TB) []byte {
+	return frameOf(&kafka.FindCoordinatorRequest{CoordinatorKeys: make([]string, listLength)}, 6)[4:]
+}
+
+// answerWith returns a function that passes a frame to a server with the handlers from setUp.
+func answerWith(setUp func(*kapi.Server, scale)) func([]byte) error {
 	server := &kapi.Server{Log: func(error) {}}
-	kapi.Handle(server, handler)
+	setUp(server, small)
 	return func(frame []byte) error {
 		_, err := server.Answer(frame)
 		return err
 	}
 }
 
-func acceptGroups(*kapi.RequestHeader, *kafka.StreamsGroupDescribeRequest, *kafka.StreamsGroupDescribeResponse) error {
-	return nil
-}
-
-func refuseGroups(*kapi.RequestHeader, *kafka.StreamsGroupDescribeRequest, *kafka.StreamsGroupDescribeResponse) error {
-	return kerror.GroupAuthorizationFailed.Err()
+func acceptGroups(s *kapi.Server, _ scale) {
+	kapi.Handle(s, func(*kapi.RequestHeader, *kafka.StreamsGroupDescribeRequest, *kafka.StreamsGroupDescribeResponse) error {
+		return nil
+	})
 }
 
 // describeStreamsGroups sets two fields that version 0 lacks.
