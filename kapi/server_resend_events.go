@@ -29,11 +29,12 @@ func (s *Server) Restore(topic string, topicID kwire.UUID, partition int32, offs
 		return
 	}
 
-	b, isSequenced := readSequence(batch)
-	if !isSequenced {
+	if !hasSequence(batch) {
 		return
 	}
-	for _, b.partition = range hashes {
+	for _, hash := range hashes {
+		var b sequencedBatch
+		b.read(hash, batch)
 		s.resends.restore(b.batchSource, receipt{b.batchID, offset, -1}, s.accepted.Load())
 	}
 }
