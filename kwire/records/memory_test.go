@@ -247,6 +247,39 @@ func TestCheckProduceDecompressesOneHugeBatchAtATime(t *testing.T) {
 	}
 }
 
+func TestCheckProduceDecompressesFewBatchesAtATime(t *testing.T) {
+	recs := labeled("usual", 100)
+	gzipped, plain := buildWith(t, Gzip, recs), buildWith(t, None, recs)
+
+	for i := range turns {
+		turns[i].Lock() // as if other calls were decompressing
+	}
+	var wg sync.WaitGroup
+	var finished atomic.Bool
+	wg.Go(func() {
+		defer finished.Store(true)
+		if _, err := CheckProduce(gzipped); err != nil {
+			t.Error(err)
+		}
+	})
+	for waitingForMutex() == 0 && !finished.Load() {
+		time.Sleep(time.Millisecond)
+	}
+	isEarly := finished.Load()
+	_, plainErr := CheckProduce(plain)
+	for i := range turns {
+		turns[i].Unlock()
+	}
+	wg.Wait()
+
+	if isEarly {
+		t.Error("a compressed batch did not wait for its turn")
+	}
+	if plainErr != nil {
+		t.Errorf("an uncompressed batch gets %v", plainErr)
+	}
+}
+
 // waitingForMutex counts the goroutines that wait for a mutex, which package synctest cannot await.
 func waitingForMutex() int {
 	stacks := make([]byte, 1<<20)

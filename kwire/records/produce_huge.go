@@ -2,6 +2,8 @@ package records
 
 import (
 	"errors"
+	"math/rand/v2"
+	"runtime"
 	"sync"
 	"sync/atomic"
 
@@ -18,6 +20,10 @@ const usualDecompressedSize = 4 << 20
 // batch gets the largest buffer at once, because doubling would take three times the limit.
 const grownDecompressedSize = 16 << 20
 
+// turns has a mutex for each call that may decompress at once. Without them, the scheduler would let
+// every connection of a server start. A channel could not be shared among bubbles of testing/synctest.
+var turns = make([]sync.Mutex, runtime.GOMAXPROCS(0))
+
 var hugeBatch struct {
 	sync.Mutex
 	calls atomic.Int32 // that hold the mutex or wait for it
@@ -27,19 +33,15 @@ var hugeBatch struct {
 // checkInTurn is like checkProduced, but a huge batch waits for the others. Most codecs do not
 // state the size, so it finds out by trying.
 func (b *Batch) checkInTurn(latest int64) (kerror.Code, error) {
-	b.strict, b.buffer = true, checkBuffers.Get().(*Buffer)
-	defer b.buffer.recycle()
-
-	b.maxSize = usualDecompressedSize
-	if code, err := b.checkProduced(latest); !errors.Is(err, ErrSizeLimit) {
+	b.strict = true
+	if code, err := b.checkUsual(latest); !errors.Is(err, ErrSizeLimit) {
 		return code, err
 	}
 
-	b.buffer.data.buf = nil // do not keep it during the wait
+	b.buffer = new(Buffer)
 	hugeBatch.calls.Add(1)
 	hugeBatch.Lock()
 	defer func() {
-		b.buffer.data.buf = nil
 		if hugeBatch.calls.Add(-1) == 0 {
 			hugeBatch.buf = nil
 		}
@@ -55,4 +57,27 @@ func (b *Batch) checkInTurn(latest int64) (kerror.Code, error) {
 	}
 	b.maxSize, b.buffer.data.buf = DefaultMaxDecompressedSize, hugeBatch.buf
 	return b.checkProduced(latest)
+}
+
+// checkUsual is like checkProduced, up to usualDecompressedSize.
+func (b *Batch) checkUsual(latest int64) (kerror.Code, error) {
+	if b.Attributes.Codec() != None {
+		defer takeTurn().Unlock()
+	}
+
+	b.maxSize, b.buffer = usualDecompressedSize, checkBuffers.Get().(*Buffer)
+	defer b.buffer.recycle()
+	return b.checkProduced(latest)
+}
+
+// takeTurn locks one of turns, a free one if possible, and returns it.
+func takeTurn() *sync.Mutex {
+	first := rand.IntN(len(turns))
+	for i := range turns {
+		if turn := &turns[(first+i)%len(turns)]; turn.TryLock() {
+			return turn
+		}
+	}
+	turns[first].Lock()
+	return &turns[first]
 }
