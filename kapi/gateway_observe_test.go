@@ -3,6 +3,7 @@ package kapi_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net"
 	"testing"
 	"testing/synctest"
@@ -11,6 +12,7 @@ import (
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kwire"
 )
 
 func TestGatewayObservesBrokerOfEachRequest(t *testing.T) {
@@ -43,6 +45,28 @@ func TestGatewayObservesBrokerOfEachRequest(t *testing.T) {
 		want := []string{"Metadata a:9092", "ApiVersions b:9092", "Produce b:9092", "FindCoordinator ", "ApiVersions dead:9092"}
 		if diff := cmp.Diff(want, got[:min(len(got), len(want))]); diff != "" { // the client tries the dead broker again
 			t.Errorf("the stats differ (-want +got):\n%s", diff)
+		}
+	})
+}
+
+// A Produce request hands its connection to the next reader, which must not inherit that request's values.
+func TestObservedGatewayKeepsNothingOfEarlierRequests(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newPortsRig(t)
+		var contexts []string // the text names each layer
+		r.options.Inspect = func(ctx context.Context, _ *header, _ kwire.Message) (func(kwire.Message) error, error) {
+			contexts = append(contexts, fmt.Sprint(ctx))
+			return nil, nil
+		}
+		r.server.Observe = func(context.Context, kapi.RequestStats) {}
+		conn := r.start().dial(2)
+
+		for range 3 {
+			must(kapi.Call(conn, orderRequest(-1, "a")))
+		}
+
+		if first, last := contexts[0], contexts[len(contexts)-1]; first != last {
+			t.Errorf("the context has grown from\n%s to\n%s", first, last)
 		}
 	})
 }
