@@ -120,6 +120,12 @@ func (f *follower) readsEachOnce(topics map[string][]int32, clusters []*kapi.Clu
 			r.Fetch(f.ctx, f.offset)
 		}
 	}
+	for topic := range topics {
+		for p := range int32(3) {
+			name := "tenant." + topic
+			f.Reader(name, p).Fetch(f.ctx, f.offset)
+		}
+	}
 	for _, c := range clusters {
 		c.Reader(f.topic, 0).Fetch(f.ctx, f.offset)
 	}
@@ -199,6 +205,15 @@ func (f *follower) makesReaderWhenNeeded() {
 		}
 		_, err := r.Fetch(f.ctx, f.offset)
 		lost = err != nil
+	}
+}
+
+var sharedReader *kapi.Reader
+
+func (f *follower) keepsReaderForOtherFunctions() {
+	for {
+		sharedReader = f.Reader(f.topic, 0)
+		sharedReader.Fetch(f.ctx, f.offset)
 	}
 }
 
