@@ -37,17 +37,20 @@ func (call *serverCall) confine(ctx context.Context, h *RequestHeader, req kwire
 		return call.refuse(ctx, h, req, err)
 	}
 
-	resp, err := call.deliver(ctx, h, inner)
+	whole, err := call.deliver(ctx, h, inner)
 	if err != nil {
 		return nil, err
 	}
-	resp, err = renamer{version: call.version, rename: scope.toClient}.apply(call.limitResponse(resp), req)
+	resp, err := renamer{version: call.version, rename: scope.toClient}.apply(call.limitResponse(whole), req)
 	if err != nil {
 		return nil, err
 	}
 
-	if call.kafkaKey() == kafka.KeyMetadata {
+	switch key := call.kafkaKey(); {
+	case key == kafka.KeyMetadata:
 		failHiddenTopics(resp, req, denied)
+	case key == kafka.KeyFetch && length(field(resp, "Responses")) < length(field(whole, "Responses")):
+		call.conn.fetchSession = 0 // so the client must name its topics again, and learns that it has lost one
 	}
 	return resp, nil
 }

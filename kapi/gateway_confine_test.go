@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"sync/atomic"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -72,6 +73,40 @@ func TestGatewayLetsConnectionUseOnlyItsOwnFetchSession(t *testing.T) {
 	wantCodes(t, codes, kerror.FetchSessionIdNotFound, kerror.None, kerror.None, kerror.FetchSessionIdNotFound, kerror.None)
 	if !slices.Equal(atBroker, []int32{0, 7, 7}) {
 		t.Errorf("the broker got the sessions %v", atBroker)
+	}
+}
+
+// An incremental fetch does not name its topics. If the gateway only omitted one, the broker would send its records
+// again and again without waiting, and the consumer would get neither them nor an error.
+func TestGatewayEndsFetchSessionOfTopicThatIsNoLongerAllowed(t *testing.T) {
+	var isRevoked atomic.Bool
+	allow := func(context.Context, kreflect.Entity, string) bool { return !isRevoked.Load() }
+	g := newPipedGateway(t, kapi.Gateway{Allow: allow}, func(*header, kwire.Message) kwire.Message {
+		resp := neighbor.Fill(kafka.NewFetchResponse(), 12, redNames).(*kafka.FetchResponse)
+		resp.SessionId = 7
+		return resp
+	})
+	fetch := func(req *kafka.FetchRequest, session, epoch int32) *kafka.FetchResponse {
+		resp := kafka.NewFetchResponse()
+		req.SessionId, req.SessionEpoch = session, epoch
+		return must(resp, g.call(req, resp, 12))
+	}
+	full, incremental := neighbor.Fill(kafka.NewFetchRequest(), 12, redNames).(*kafka.FetchRequest), kafka.NewFetchRequest()
+	fetch(full, 0, 0)
+	if resp := fetch(incremental, 7, 1); len(resp.Responses) != 1 {
+		t.Fatalf("while the topic is allowed, got %v", kapi.Log(resp))
+	}
+
+	isRevoked.Store(true)
+
+	if resp := fetch(incremental, 7, 2); len(resp.Responses) != 0 {
+		t.Errorf("got %v, want no topic", kapi.Log(resp))
+	}
+	if resp := fetch(incremental, 7, 3); resp.ErrorCode != kerror.FetchSessionIdNotFound {
+		t.Errorf("got %v, want the end of the session", kapi.Log(resp))
+	}
+	if err := kapi.Err(fetch(full, 0, 0)); !errors.Is(err, kerror.TopicAuthorizationFailed.Err()) {
+		t.Errorf("a new session got %v, want TOPIC_AUTHORIZATION_FAILED", err)
 	}
 }
 
