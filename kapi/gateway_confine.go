@@ -113,9 +113,10 @@ var refusals = map[kreflect.Entity]kerror.Code{
 func (call *serverCall) toBroker(s nameScope, req kwire.Message) (inner kwire.Message, denied []string, err error) {
 	var refusal error
 	room, isMetadata := call.server.maxElements(), call.kafkaKey() == kafka.KeyMetadata
+	hasIDs := isMetadata && hasTopicIDs(req)
 	rename := func(kind kreflect.Entity, name string) (renamed string, keep bool) {
 		room--
-		standsForID := isMetadata && name == "" // the response has the name
+		standsForID := hasIDs && name == "" // the response has the name
 		switch {
 		case refusal != nil:
 		case room < 0: // subscriptions hold more than decoding has counted

@@ -110,6 +110,24 @@ func TestGatewayEndsFetchSessionOfTopicThatIsNoLongerAllowed(t *testing.T) {
 	}
 }
 
+// Metadata takes an empty name beside an ID, but without one a broker may create the topic.
+func TestGatewayAsksAllowAboutEmptyNameWithoutID(t *testing.T) {
+	var atBroker []kafka.MetadataRequestTopic
+	allowNothing := func(context.Context, kreflect.Entity, string) bool { return false }
+	g := newPipedGateway(t, kapi.Gateway{Tenant: tenantRed, Allow: allowNothing}, func(h *header, req kwire.Message) kwire.Message {
+		atBroker = req.(*kafka.MetadataRequest).Topics
+		return emptyResponse(h, req)
+	})
+	req := &kafka.MetadataRequest{Topics: []kafka.MetadataRequestTopic{{Name: kwire.StringOf("")}}, AllowAutoTopicCreation: true}
+	resp := kafka.NewMetadataResponse()
+
+	err := g.call(req, resp, 12)
+
+	if len(atBroker) > 0 || !errors.Is(kapi.Err(resp), kerror.TopicAuthorizationFailed.Err()) {
+		t.Errorf("the broker got %+v, and the client %v and %v", atBroker, kapi.Log(resp), err)
+	}
+}
+
 func TestGatewayDescribesHiddenTopicIDLikeUnknownOne(t *testing.T) {
 	r := newGatewayRig(t)
 	r.broker.AddTopic("red.plans", 1)
