@@ -160,6 +160,30 @@ func TestProducerDoesNotWaitInLineWithLongPolls(t *testing.T) {
 	})
 }
 
+func TestLongPollOfShareFetchDoesNotKeepTheBudget(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, _ := budgetedServer(8 << 20)
+		kapi.Handle(s, func(_ *header, req *kafka.ShareFetchRequest, _ *kafka.ShareFetchResponse) error {
+			time.Sleep(time.Duration(req.MaxWaitMs) * time.Millisecond)
+			return nil
+		})
+		req := kafka.NewShareFetchRequest()
+		req.MaxWaitMs = 60_000
+		topic := kwire.Add(&req.Topics)
+		for i := range int32(5000) {
+			kwire.Add(&topic.Partitions).PartitionIndex = i
+		}
+		consumer := newPipeClient(t, s)
+		consumer.post(requestFrameOf(req, 1))
+		consumer.discardResponses()
+		synctest.Wait()
+
+		if _, isServed := newPipeClient(t, s).exchange(metadataOf(5000, "t"), 9); !isServed {
+			t.Error("another client's costly request is not served")
+		}
+	})
+}
+
 func TestIdleTimeoutDecidesWhileNobodyWaits(t *testing.T) {
 	for name, test := range map[string]struct {
 		timeout time.Duration
