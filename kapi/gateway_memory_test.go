@@ -128,6 +128,22 @@ func TestGatewayLimitsLongPollThatHoldsRoom(t *testing.T) {
 	})
 }
 
+func TestGatewayRaisesMaxBytesForHandlerThatDoesNotForward(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const backlog = 5 << 20
+		s, _ := fetchGateway(t, 0, endlessBacklog(0))
+		s.OptionalSASL = true // or the broker would have to respond to Metadata
+		kapi.Handle(s, endlessBacklog(backlog))
+		c := newPipeClient(t, s)
+
+		consume(c)
+
+		if size := consume(c); size < backlog {
+			t.Errorf("the second response has %d bytes, want all %d", size, backlog)
+		}
+	})
+}
+
 const linkRoundTrip, linkBytesPerSecond = 100 * time.Millisecond, 125e6
 
 // A distantConn is a client's end of a link with that round trip and rate.

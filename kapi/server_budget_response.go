@@ -74,6 +74,7 @@ func (p *responsePool) giveBack(held *int64) {
 // chargeResponse replaces the call's share for its response, now that the size is known.
 func (call *serverCall) chargeResponse(out reply) error {
 	size := out.size()
+	call.noteOwnFetch(size)
 	if out.parts != nil && call.conn.upstream == nil {
 		size -= out.vector.Len() // the handler's data
 	}
