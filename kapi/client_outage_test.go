@@ -364,3 +364,29 @@ func TestFenceStaysInItsCluster(t *testing.T) {
 		})
 	}
 }
+
+// Unlike Kafka, some servers accept only the producer IDs and epochs that they remember giving out.
+func TestProduceRecoversIfBrokerRefusesFence(t *testing.T) {
+	for _, code := range []kerror.Code{
+		kerror.UnknownProducerId, kerror.OutOfOrderSequenceNumber, kerror.ProducerFenced, kerror.UnknownLeaderEpoch,
+	} {
+		t.Run(code.String(), func(t *testing.T) {
+			onHost(t, func(t *testing.T, h *host, l *fakeLeader) {
+				afterNth(l, 1, func(req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+					if b, _, _ := records.ReadBatch(req.TopicData[0].PartitionData[0].Records, nil); b.ProducerEpoch > 0 {
+						return code.Err()
+					}
+					return l.produce(req, resp)
+				}, func() { h.fail(io.EOF, time.Minute) })
+				c := h.connect(t, nil)
+				wantError(t, errOf(c.Produce(t.Context(), "t", 0, batchOfValues("failed"))), errRefused)
+				time.Sleep(time.Minute)
+
+				produceValues(t, c, "a")
+				produceValues(t, c, "b")
+
+				l.wantValues(t, "failed a b")
+			})
+		})
+	}
+}
