@@ -43,7 +43,7 @@ func openStorage(dir string, linger time.Duration, restore restoreFunc) (*storag
 		durable:  view{outdated: make(chan struct{})},
 	}
 	if err := s.load(restore); err != nil {
-		lock.Close()
+		s.close()
 		return nil, err
 	}
 	return s, nil
@@ -74,10 +74,16 @@ func (s *storage) load(restore restoreFunc) error {
 		}
 	}
 
+	if s.checkpoint, err = openCheckpoint(s.dir, s.next); err != nil {
+		return err
+	}
 	if last != "" {
 		if err := seal(last, lastSize); err != nil {
 			return err
 		}
+	}
+	if err := s.checkpoint.set(s.next); err != nil {
+		return err
 	}
 	return s.startSegment(s.next)
 }
@@ -109,7 +115,7 @@ func (s *storage) loadSegment(path string, restore restoreFunc) (size int64, err
 }
 
 // isTorn reports whether tail is what a crash leaves of a write: the start of a batch, and after a
-// power failure perhaps zeros. A corrupt length in the last MiB looks the same, so log what you drop.
+// power failure perhaps zeros. Damage can look the same, so only the checkpoint makes it safe to drop.
 func isTorn(tail []byte) bool {
 	written := bytes.TrimRight(tail, "\x00")
 	_, _, err := records.ReadBatch(written, nil)

@@ -89,6 +89,40 @@ func TestOpenStorage(t *testing.T) {
 	}
 }
 
+// Each of these looks like a write that a crash has torn.
+func TestDamageToAcknowledgedBatchesIsNotDropped(t *testing.T) {
+	size := len(twoRecords)
+	for name, damage := range map[string]func([]byte) []byte{
+		"first length": func(data []byte) []byte { data[9] ^= 1; return data },
+		"last batch":   func(data []byte) []byte { data[2*size+30] ^= 1; return data },
+		"truncated":    func(data []byte) []byte { return data[:2*size] },
+	} {
+		t.Run(name, func(t *testing.T) {
+			dir := t.TempDir()
+			s, path := open(t, dir), filepath.Join(dir, segment0)
+			for range 3 {
+				store(t, s, twoRecords)
+			}
+			s.close()
+			damaged := damage(must(os.ReadFile(path)))
+			must(0, os.WriteFile(path, damaged, 0o600))
+
+			s, err := openStorage(dir, 0, func(int64, []byte) {})
+
+			if err == nil {
+				defer s.close()
+				t.Fatalf("opened a log of %d records, although 6 were acknowledged", s.view().end())
+			}
+			if !strings.Contains(err.Error(), "records are missing") || !slices.Equal(must(os.ReadFile(path)), damaged) {
+				t.Errorf("got the error %v, want one about missing records, and an unchanged file", err)
+			}
+
+			must(0, os.Remove(filepath.Join(dir, "checkpoint"))) // as the error suggests
+			open(t, dir)
+		})
+	}
+}
+
 func TestDirectoryServesOneProcess(t *testing.T) {
 	dir := t.TempDir()
 	open(t, dir)
