@@ -95,9 +95,11 @@ func (s *storage) loadSegment(path string, restore restoreFunc) (size int64, err
 		return 0, err
 	}
 
-	for len(data) > 0 {
+	// An earlier version has stored each batch in a file, never torn, with any bytes that were behind it.
+	hasOneBatch := filepath.Ext(path) == ".batch"
+	for len(data) > 0 && !(hasOneBatch && size > 0) {
 		header, rest, err := records.ReadBatch(data, nil)
-		if err != nil && isTorn(data) {
+		if err != nil && !hasOneBatch && isTorn(data) {
 			slog.Warn("dropping an incomplete batch", "file", path, "position", size, "bytes", len(data))
 			break
 		}

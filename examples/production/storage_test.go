@@ -40,6 +40,12 @@ func TestOpenStorage(t *testing.T) {
 			"00000000000000000002-00000000000000000004.batch": batch,
 			"2QX4PBZ7LJ3V6WCHN5TKR2YDGA.upload":               batch,
 		}, []int64{0, 2}, ""},
+		{"a file for each batch, with bytes behind it", map[string]string{
+			"00000000000000000000-00000000000000000002.batch": batch + batch[:8] + "\x01" + batch[9:] + strings.Repeat("x", 2<<20),
+		}, []int64{0}, ""},
+		{"a file for each batch, and the last is corrupt", map[string]string{
+			"00000000000000000000-00000000000000000002.batch": corrupt,
+		}, nil, "is corrupt after 0 bytes"},
 		{"corrupt batch before a good one", map[string]string{segment0: batch + corrupt + batch}, nil, "is corrupt after 75 bytes"},
 		{"missing segment", map[string]string{segment0: batch, segment4: batch}, nil, "records are missing"},
 		{"truncated older segment", map[string]string{segment0: batch + batch[:40], segment4: batch}, nil, "records are missing"},
