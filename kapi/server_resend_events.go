@@ -51,6 +51,7 @@ func (t *resendTable) restore(source batchSource, r receipt, accepted uint64) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	state := t.sources.touch(source)
+	state.receipts = slices.DeleteFunc(state.receipts, r.isForSameBatch) // so that they end up in the order of the log
 	state.add(r, accepted+1, accepted)
 	state.newest = 0
 }

@@ -120,3 +120,31 @@ func TestRetriedInitProducerIdIsNoSharedID(t *testing.T) {
 		})
 	}
 }
+
+// A replicated server applies its log in the same way on every node, and so also on the leader.
+func TestRestoringAKnownBatchForgetsNoOther(t *testing.T) {
+	for _, when := range []string{"before", "after"} {
+		runInBubble(t, when+" the acknowledgment", func(t *testing.T) {
+			var s *storingServer
+			s = newStoringServer(func(attempt int) error {
+				if when == "before" && attempt <= 5 {
+					s.restore(int32(attempt - 1))
+				}
+				return nil
+			})
+			c := newPipeClient(t, &s.Server)
+			for sequence := range int32(5) {
+				c.exchange(sequencedRequest(-1, sequence, 1), 9)
+				if when == "after" {
+					s.restore(sequence)
+				}
+			}
+
+			for sequence := range int32(5) {
+				s.produce(t, sequencedRequest(-1, sequence, 1), 9)
+			}
+
+			s.want(t, 0, 1, 2, 3, 4)
+		})
+	}
+}
