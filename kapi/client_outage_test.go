@@ -390,3 +390,27 @@ func TestProduceRecoversIfBrokerRefusesFence(t *testing.T) {
 		})
 	}
 }
+
+// The connection lasts, so a series that the call gave back would be the one that it borrows next.
+func TestProduceRecoversIfBrokerCallsRaisedEpochInvalid(t *testing.T) {
+	onHost(t, func(t *testing.T, h *host, l *fakeLeader) {
+		isFirst := true
+		onLeader(l, func(req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+			switch b, _, _ := records.ReadBatch(req.TopicData[0].PartitionData[0].Records, nil); {
+			case isFirst:
+				isFirst = false
+				return kerror.MessageTooLarge.Err()
+			case b.ProducerEpoch > 0:
+				return kerror.InvalidProducerEpoch.Err()
+			}
+			return l.produce(req, resp)
+		})
+		c := h.connect(t, nil)
+		wantError(t, errOf(c.Produce(t.Context(), "t", 0, batchOfValues("failed"))), kerror.MessageTooLarge.Err())
+
+		produceValues(t, c, "a")
+		produceValues(t, c, "b")
+
+		l.wantValues(t, "a b")
+	})
+}
