@@ -96,7 +96,7 @@ func TestServerSurvivesSmallFlood(t *testing.T) {
 // With -v, it prints the figures for limits.md.
 func TestServerSurvivesFullFlood(t *testing.T) {
 	if os.Getenv("KGEN_ALL") != "1" || bits.UintSize < 64 {
-		t.Skip("set KGEN_ALL=1 on a 64-bit system to run it; it takes minutes, and 3 GiB")
+		t.Skip("make releasecheck runs this test, which takes minutes, 3 GiB and a 64-bit system")
 	}
 	runTrials(t, full)
 }
