@@ -1,7 +1,6 @@
 package kapi
 
 import (
-	"encoding/binary"
 	"fmt"
 	"sync"
 	"sync/atomic"
@@ -117,10 +116,9 @@ func cutRecords(resp kwire.Message, room int64) kwire.Message {
 }
 
 // firstBatchSize returns the size of the first batch in any format, or that of data if the batch is incomplete.
-func firstBatchSize(data []byte) int {
-	const offsetSize, prefixSize = 8, 12 // the length follows the offset
-	if len(data) < prefixSize {
+func firstBatchSize(data rawBatch) int {
+	if len(data) < posLeaderEpoch { // the length ends there
 		return len(data)
 	}
-	return int(min(prefixSize+int64(binary.BigEndian.Uint32(data[offsetSize:])), int64(len(data))))
+	return int(min(data.size(), int64(len(data))))
 }
