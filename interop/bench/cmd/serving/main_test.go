@@ -31,13 +31,35 @@ func TestEverySubjectServesEveryLoad(t *testing.T) {
 		short[i].count = 2
 	}
 
-	all := slices.Concat(columns, baseColumns)
+	all := slices.Concat(columns, baseColumns[:1])
 
 	var out strings.Builder
-	table{columns: all, loads: short, passes: 1, storeSize: 2 << 20, baseProgram: must(os.Executable())}.print(&out)
+	table{columns: all, loads: short, passes: 1, memory: memory{storeSize: 2 << 20, hasObjects: true}, baseProgram: must(os.Executable())}.print(&out)
 
 	if got, want := strings.Count(out.String(), "±"), len(loads)*len(all); got != want {
 		t.Errorf("the table has %d ratios, want %d:\n%s", got, want, &out)
+	}
+}
+
+func TestArgumentsChooseColumns(t *testing.T) {
+	for name, test := range map[string]struct {
+		arg     string
+		hasBase bool
+		want    []column
+	}{
+		"without backticks": {"Later / kapi.Server", false, []column{{laterServer, kapiServer}}},
+		"with a base":       {"gateway/base gateway", true, []column{{gateway, basePrefix + gateway}}},
+		"missing base":      {"gateway/base gateway", false, nil},
+		"one subject":       {"gateway", false, nil},
+		"unknown subject":   {"gateway/sarama", false, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			got, err := chooseColumns([]string{test.arg}, test.hasBase)
+
+			if !slices.Equal(got, test.want) || (err == nil) != (test.want != nil) {
+				t.Errorf("chooseColumns(%q) = %q, %v; want %q", test.arg, got, err, test.want)
+			}
+		})
 	}
 }
 

@@ -1,0 +1,76 @@
+//go:build unix
+
+package main
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+)
+
+// A column of the table divides the CPU time of a subject by that of another.
+type column struct{ subject, base string }
+
+var columns = []column{
+	{kgenLoop, kmsgLoop},
+	{kgenTuned, kmsgTuned},
+	{kgenTuned, kgenLoop},
+	{kapiServer, kmsgLoop},
+	{kapiServer, bound},
+	{ownServer, kapiServer},
+	{lockedServer, kapiServer},
+	{laterServer, kapiServer},
+	{contextServer, kapiServer},
+	{exampleProxy, copyProxy},
+	{gateway, copyProxy},
+}
+
+// baseColumns compare this build with another, whose subjects have basePrefix before their names.
+var baseColumns = []column{
+	{kapiServer, basePrefix + kapiServer},
+	{ownServer, basePrefix + ownServer},
+	{lockedServer, basePrefix + lockedServer},
+	{laterServer, basePrefix + laterServer},
+	{gateway, basePrefix + gateway},
+}
+
+const basePrefix = "base "
+
+// chooseColumns returns a column for each argument, or else the usual ones.
+func chooseColumns(args []string, hasBase bool) ([]column, error) {
+	switch {
+	case len(args) == 0 && hasBase:
+		return baseColumns, nil
+	case len(args) == 0:
+		return columns, nil
+	}
+
+	subjects := map[string]string{} // by their names without backticks
+	for _, name := range subjectsOf(columns) {
+		plain := strings.ReplaceAll(name, "`", "")
+		subjects[plain] = name
+		if hasBase {
+			subjects[basePrefix+plain] = basePrefix + name
+		}
+	}
+
+	var chosen []column
+	for _, arg := range args {
+		subject, base, _ := strings.Cut(arg, "/")
+		c := column{subjects[strings.TrimSpace(subject)], subjects[strings.TrimSpace(base)]}
+		if c.subject == "" || c.base == "" {
+			return nil, fmt.Errorf("%q is not the ratio of two subjects, which are %q", arg, slices.Sorted(maps.Keys(subjects)))
+		}
+		chosen = append(chosen, c)
+	}
+	return chosen, nil
+}
+
+func subjectsOf(columns []column) (names []string) {
+	for _, c := range columns {
+		names = append(names, c.subject, c.base)
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
