@@ -13,7 +13,7 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-func mustLoad(t *testing.T) []Frame {
+func mustLoad(t testing.TB) []Frame {
 	t.Helper()
 	frames, err := Load()
 	if err != nil {
@@ -22,7 +22,7 @@ func mustLoad(t *testing.T) []Frame {
 	return frames
 }
 
-func mustDecode(t *testing.T, f Frame) kwire.Message {
+func mustDecode(t testing.TB, f Frame) kwire.Message {
 	t.Helper()
 	m, err := f.decode()
 	if err != nil {
