@@ -24,17 +24,8 @@ const benchPartitions = 12
 // BenchmarkAsk compares kapi.Ask with franz-go's Client.Request, both with default settings
 // and a cancelable context. Unlike Request, Ask also checks the response for error codes.
 func BenchmarkAsk(b *testing.B) {
-	addr := startReplayServer(b)
-	cluster, err := kapi.Connect(b.Context(), addr, "bench")
-	if err != nil {
-		b.Fatal(err)
-	}
-	defer cluster.Close()
-	client, err := kgo.NewClient(kgo.SeedBrokers(addr))
-	if err != nil {
-		b.Fatal(err)
-	}
-	defer client.Close()
+	addr := startReplayServer(b, "orders")
+	cluster, client := connectBoth(b, addr)
 
 	metadata := kafka.NewMetadataRequest()
 	metadata.Topics = []kafka.MetadataRequestTopic{{Name: kwire.StringOf("orders")}}
@@ -48,6 +39,21 @@ func BenchmarkAsk(b *testing.B) {
 	compare(b, cluster, client, &kafka.HeartbeatRequest{GroupId: "g"}) // a coordinator
 	compare(b, cluster, client, offsets)                               // split by leader
 	b.Run("Heartbeat/goroutines=64/client=sockets", func(b *testing.B) { bareSockets(b, addr) })
+}
+
+func connectBoth(b *testing.B, addr string) (*kapi.Cluster, *kgo.Client) {
+	cluster, err := kapi.Connect(b.Context(), addr, "bench")
+	if err != nil {
+		b.Fatal(err)
+	}
+	b.Cleanup(func() { cluster.Close() })
+
+	client, err := kgo.NewClient(kgo.SeedBrokers(addr))
+	if err != nil {
+		b.Fatal(err)
+	}
+	b.Cleanup(client.Close)
+	return cluster, client
 }
 
 // bareSockets measures the lower bound for a pool that does not pipeline: one write and one
@@ -143,14 +149,16 @@ func measure(b *testing.B, goroutines int, call func(ctx context.Context, gorout
 
 // startReplayServer serves the responses of a fake broker from a cache, so that the server
 // adds little time and no allocations to the measurement.
-func startReplayServer(b *testing.B) (addr string) {
+func startReplayServer(b *testing.B, topics ...string) (addr string) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		b.Fatal(err)
 	}
 
 	broker := fakebroker.NewUnstarted()
-	broker.AddTopic("orders", benchPartitions)
+	for _, topic := range topics {
+		broker.AddTopic(topic, benchPartitions)
+	}
 	kapi.Handle(&broker.Server, func(*kafka.RequestHeader, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error {
 		return nil
 	})
@@ -179,7 +187,7 @@ func (l replayListener) Accept() (net.Conn, error) {
 func (l replayListener) replay(conn net.Conn) error {
 	defer conn.Close()
 	r, buf := bufio.NewReader(conn), make([]byte, 1<<16)
-	responses := map[string][]byte{} // by request, without its correlation ID
+	responses := map[string][]byte{} // by replayKey
 
 	for {
 		if _, err := io.ReadFull(r, buf[:4]); err != nil {
@@ -192,18 +200,28 @@ func (l replayListener) replay(conn net.Conn) error {
 
 		correlationID := [4]byte(frame[4:])
 		clear(frame[4:8])
-		if responses[string(frame)] == nil {
+		key := replayKey(frame)
+		if responses[string(key)] == nil {
 			resp, err := l.server.Answer(frame)
 			if err != nil {
 				return err
 			}
-			responses[string(frame)] = resp
+			responses[string(key)] = resp
 		}
 
-		resp := responses[string(frame)]
+		resp := responses[string(key)]
 		copy(resp[4:], correlationID[:])
 		if _, err := conn.Write(resp); err != nil {
 			return err
 		}
 	}
+}
+
+// replayKey returns the part of a request that selects its response. For ListOffsets, that is
+// only the header up to the client ID, because franz-go sends the topics in a random order.
+func replayKey(frame []byte) []byte {
+	if kafka.Key(binary.BigEndian.Uint16(frame)) != kafka.KeyListOffsets {
+		return frame
+	}
+	return frame[:10+binary.BigEndian.Uint16(frame[8:])]
 }
