@@ -76,6 +76,35 @@ func TestResetReusesMemoryUpToTheLimit(t *testing.T) {
 	}
 }
 
+func TestLimitAppliesToAllChunksTogether(t *testing.T) {
+	const mib = 1 << 20
+	for name, test := range map[string]struct {
+		bytes     []int // the lengths of slices, in order
+		words     int   // of a slice with eight bytes in each element, which comes last
+		wantReuse bool
+	}{
+		"two types at the limit":            {bytes: []int{2 * mib}, words: 2 * mib / 8, wantReuse: true},
+		"two types above the limit":         {bytes: []int{2*mib + 1}, words: 2 * mib / 8},
+		"a small chunk after a huge one":    {bytes: []int{5 * mib}, words: 1},
+		"a replaced chunk no longer counts": {bytes: []int{mib, 3 * mib}, words: mib / 8, wantReuse: true},
+		"its replacement counts in full":    {bytes: []int{mib, 3*mib + 1}, words: mib / 8},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var a Arena
+			for _, n := range test.bytes {
+				makeSlice[byte](&a, n)
+			}
+			first := makeSlice[uint64](&a, test.words)
+
+			a.Reset()
+
+			if isReused := &makeSlice[uint64](&a, test.words)[0] == &first[0]; isReused != test.wantReuse {
+				t.Errorf("the memory is reused: %t, want %t", isReused, test.wantReuse)
+			}
+		})
+	}
+}
+
 func TestPointersKeepTheirTargetsUntilReset(t *testing.T) {
 	var a Arena
 	makeSlice[uintptr](&a, 1)
