@@ -1,6 +1,7 @@
 package kreflect_test
 
 import (
+	"errors"
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
@@ -30,5 +31,26 @@ func TestTrimmedMessagesDoNotShareDefaults(t *testing.T) {
 	kreflect.Trim(second, 0)
 	if second.Cursor.Index != 0 {
 		t.Errorf("Cursor.Index = %d after Trim, want the default 0", second.Cursor.Index)
+	}
+}
+
+func TestValueWithoutValidIsSet(t *testing.T) {
+	name := kwire.NullString{Value: "x"}
+	fetch, heartbeat := kafka.NewFetchRequest(), kafka.NewHeartbeatRequest()
+	fetch.ClusterId, heartbeat.GroupInstanceId = name, name
+
+	if _, err := kreflect.AppendJSON(nil, fetch, 12); !errors.Is(err, kwire.ErrNullNotAllowed) {
+		t.Errorf("AppendJSON with a tagged field: got error %v, want ErrNullNotAllowed", err)
+	}
+	if _, err := kreflect.AppendJSON(nil, heartbeat, 3); !errors.Is(err, kwire.ErrNullNotAllowed) {
+		t.Errorf("AppendJSON with another field: got error %v, want ErrNullNotAllowed", err)
+	}
+	if lost := kreflect.Loss(heartbeat, 2); len(lost) != 1 || lost[0].Path != "GroupInstanceId" {
+		t.Errorf("Loss() = %v, want GroupInstanceId", lost)
+	}
+
+	kreflect.Trim(heartbeat, 2)
+	if _, err := heartbeat.Encode(nil, 2); err != nil {
+		t.Errorf("after Trim: %v", err)
 	}
 }

@@ -121,6 +121,8 @@ func (w *jsonWriter) tags(tags kwire.Tags) {
 func (w *jsonWriter) field(f *Field, v reflect.Value) error {
 	if f.isNull(v) {
 		switch {
+		case f.nullString() && !v.IsZero():
+			return fieldError(f.GoName, kwire.ErrNullNotAllowed, "the string has a Value, but Valid is false")
 		case f.Nullable.Contains(w.version):
 			w.dst = append(w.dst, "null"...)
 			return nil

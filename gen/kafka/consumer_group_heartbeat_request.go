@@ -221,7 +221,7 @@ func (m *ConsumerGroupHeartbeatRequest) encode(e *codec.Encoder, b []byte, versi
 	b = e.Strings(b, codec.Compact|codec.Nullable, m.SubscribedTopicNames, "SubscribedTopicNames")
 	if version >= 1 {
 		b = e.CompactNullString(b, m.SubscribedTopicRegex, "SubscribedTopicRegex")
-	} else if m.SubscribedTopicRegex.Valid {
+	} else if m.SubscribedTopicRegex != (kwire.NullString{}) {
 		return e.NotInVersion("SubscribedTopicRegex")
 	}
 	b = e.CompactNullString(b, m.ServerAssignor, "ServerAssignor")

@@ -305,7 +305,7 @@ func (m *DescribeGroupsResponse) decode(d *codec.Decoder, b []byte, i int, versi
 // encodeClassic is for versions before 5.
 func (m *DescribeGroupsResponseDescribedGroup) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendErrorCode(b, m.ErrorCode)
-	if m.ErrorMessage.Valid {
+	if m.ErrorMessage != (kwire.NullString{}) {
 		return e.NotInVersion("ErrorMessage")
 	}
 	b = append(e.ClassicStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)
@@ -395,7 +395,7 @@ func (m *DescribeGroupsResponseDescribedGroup) encodeFlexible(e *codec.Encoder, 
 	b = codec.AppendErrorCode(b, m.ErrorCode)
 	if version >= 6 {
 		b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
-	} else if m.ErrorMessage.Valid {
+	} else if m.ErrorMessage != (kwire.NullString{}) {
 		return e.NotInVersion("ErrorMessage")
 	}
 	b = append(e.CompactStringLen(b, len(m.GroupId), "GroupId"), m.GroupId...)

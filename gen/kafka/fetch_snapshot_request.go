@@ -234,7 +234,7 @@ func (m *FetchSnapshotRequest) encode(e *codec.Encoder, b []byte, version int16)
 		}
 	}
 
-	if m.ClusterId.Valid || !m.UnknownTags.IsEmpty() {
+	if m.ClusterId != (kwire.NullString{}) || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
 	return append(b, 0) // no tagged fields
@@ -243,13 +243,13 @@ func (m *FetchSnapshotRequest) encode(e *codec.Encoder, b []byte, version int16)
 // encodeTags appends the tagged fields, except those that have their defaults.
 func (m *FetchSnapshotRequest) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
-	if m.ClusterId.Valid {
+	if m.ClusterId != (kwire.NullString{}) {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
 
 	var start int
-	if m.ClusterId.Valid {
+	if m.ClusterId != (kwire.NullString{}) {
 		b, start = e.BeginTag(b, 0)
 		b = e.NullString(b, codec.Compact, m.ClusterId, "ClusterId")
 		b = e.EndTag(b, start)

@@ -115,7 +115,7 @@ func (m *HeartbeatRequest) encode(e *codec.Encoder, b []byte, version int16) []b
 		b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 		if version >= 3 {
 			b = e.ClassicNullString(b, m.GroupInstanceId, "GroupInstanceId")
-		} else if m.GroupInstanceId.Valid {
+		} else if m.GroupInstanceId != (kwire.NullString{}) {
 			return e.NotInVersion("GroupInstanceId")
 		}
 		if !m.UnknownTags.IsEmpty() {

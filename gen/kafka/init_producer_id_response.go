@@ -28,6 +28,8 @@ import (
 // Version 6 adds the producer ID and epoch of a transaction that is kept open
 // (KIP-939).
 //
+// Version 6 is unstable: its layout may still change.
+//
 // The zero value differs from the defaults in ProducerId, OngoingTxnProducerId
 // and OngoingTxnProducerEpoch; see [NewInitProducerIdResponse].
 //
@@ -83,6 +85,7 @@ var initProducerIdResponseInfo = kwire.Info{
 	APIKey:         22,
 	Lowest:         0,
 	Highest:        6,
+	Unstable:       true,
 	FirstFlexible:  2,
 	HeaderVersions: "\x00\x00\x01", // indexed by version: header v0, then v1 from version 2
 }

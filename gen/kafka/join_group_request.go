@@ -217,7 +217,7 @@ func (m *JoinGroupRequest) encode(e *codec.Encoder, b []byte, version int16) []b
 		b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 		if version >= 5 {
 			b = e.ClassicNullString(b, m.GroupInstanceId, "GroupInstanceId")
-		} else if m.GroupInstanceId.Valid {
+		} else if m.GroupInstanceId != (kwire.NullString{}) {
 			return e.NotInVersion("GroupInstanceId")
 		}
 		b = append(e.ClassicStringLen(b, len(m.ProtocolType), "ProtocolType"), m.ProtocolType...)

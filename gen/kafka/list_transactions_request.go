@@ -137,7 +137,7 @@ func (m *ListTransactionsRequest) encode(e *codec.Encoder, b []byte, version int
 	}
 	if version >= 2 {
 		b = e.CompactNullString(b, m.TransactionalIdPattern, "TransactionalIdPattern")
-	} else if m.TransactionalIdPattern.Valid {
+	} else if m.TransactionalIdPattern != (kwire.NullString{}) {
 		return e.NotInVersion("TransactionalIdPattern")
 	}
 	return e.UnknownTags(b, m.UnknownTags)

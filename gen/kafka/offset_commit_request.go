@@ -250,7 +250,7 @@ func (m *OffsetCommitRequest) encode(e *codec.Encoder, b []byte, version int16) 
 		b = append(e.ClassicStringLen(b, len(m.MemberId), "MemberId"), m.MemberId...)
 		if version >= 7 {
 			b = e.ClassicNullString(b, m.GroupInstanceId, "GroupInstanceId")
-		} else if m.GroupInstanceId.Valid {
+		} else if m.GroupInstanceId != (kwire.NullString{}) {
 			return e.NotInVersion("GroupInstanceId")
 		}
 		if version <= 4 {

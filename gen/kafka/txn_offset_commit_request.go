@@ -264,7 +264,7 @@ func (m *TxnOffsetCommitRequest) encode(e *codec.Encoder, b []byte, version int1
 		if m.MemberId != "" {
 			return e.NotInVersion("MemberId")
 		}
-		if m.GroupInstanceId.Valid {
+		if m.GroupInstanceId != (kwire.NullString{}) {
 			return e.NotInVersion("GroupInstanceId")
 		}
 

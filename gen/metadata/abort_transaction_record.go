@@ -84,7 +84,7 @@ func (m *AbortTransactionRecord) DecodeIn(arena *kwire.Arena, src []byte, versio
 
 // encode appends m to b, and records the first error in e.
 func (m *AbortTransactionRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if m.Reason.Valid || !m.UnknownTags.IsEmpty() {
+	if m.Reason != (kwire.NullString{}) || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
 	return append(b, 0) // no tagged fields
@@ -93,13 +93,13 @@ func (m *AbortTransactionRecord) encode(e *codec.Encoder, b []byte, version int1
 // encodeTags appends the tagged fields, except those that have their defaults.
 func (m *AbortTransactionRecord) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
-	if m.Reason.Valid {
+	if m.Reason != (kwire.NullString{}) {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
 
 	var start int
-	if m.Reason.Valid {
+	if m.Reason != (kwire.NullString{}) {
 		b, start = e.BeginTag(b, 0)
 		b = e.NullString(b, codec.Compact, m.Reason, "Reason")
 		b = e.EndTag(b, start)

@@ -84,7 +84,7 @@ func (m *BeginTransactionRecord) DecodeIn(arena *kwire.Arena, src []byte, versio
 
 // encode appends m to b, and records the first error in e.
 func (m *BeginTransactionRecord) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if m.Name.Valid || !m.UnknownTags.IsEmpty() {
+	if m.Name != (kwire.NullString{}) || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
 	return append(b, 0) // no tagged fields
@@ -93,13 +93,13 @@ func (m *BeginTransactionRecord) encode(e *codec.Encoder, b []byte, version int1
 // encodeTags appends the tagged fields, except those that have their defaults.
 func (m *BeginTransactionRecord) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
-	if m.Name.Valid {
+	if m.Name != (kwire.NullString{}) {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
 
 	var start int
-	if m.Name.Valid {
+	if m.Name != (kwire.NullString{}) {
 		b, start = e.BeginTag(b, 0)
 		b = e.NullString(b, codec.Compact, m.Name, "Name")
 		b = e.EndTag(b, start)

@@ -665,7 +665,7 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 
 	b = append(e.CompactStringLen(b, len(m.RackId), "RackId"), m.RackId...)
 
-	if m.ClusterId.Valid || !m.UnknownTags.IsEmpty() {
+	if m.ClusterId != (kwire.NullString{}) || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
 	return append(b, 0) // no tagged fields
@@ -674,13 +674,13 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 // encodeTags appends the tagged fields, except those that have their defaults.
 func (m *FetchRequest) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
-	if m.ClusterId.Valid {
+	if m.ClusterId != (kwire.NullString{}) {
 		count++
 	}
 	b = codec.AppendUvarint(b, uint32(count))
 
 	var start int
-	if m.ClusterId.Valid {
+	if m.ClusterId != (kwire.NullString{}) {
 		b, start = e.BeginTag(b, 0)
 		b = e.NullString(b, codec.Compact, m.ClusterId, "ClusterId")
 		b = e.EndTag(b, start)

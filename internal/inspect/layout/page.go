@@ -91,7 +91,7 @@ func (p *Page) Facts() []Fact {
 
 	for _, d := range p.Examples {
 		versions := d.Message.Valid.String()
-		if d.Message.Unstable {
+		if d.Message.EndsUnstable() {
 			versions += fmt.Sprintf(" (%d is unstable)", d.Message.Valid.High)
 		}
 		facts = append(facts, Fact{Title(d.Message) + " versions", versions})

@@ -11,6 +11,7 @@ func narrow(m *model.Message, versions model.Versions) *model.Message {
 	n.Valid = m.Valid.Intersect(versions)
 	n.Deprecated = m.Deprecated.Intersect(n.Valid)
 	n.Unstable = m.Unstable && n.Valid.Contains(m.Valid.High)
+	n.RequestUnstable = m.RequestUnstable && n.Valid.Contains(m.Valid.High)
 
 	r := narrower{valid: n.Valid, structs: map[*model.Struct]*model.Struct{}}
 	n.Body = r.narrow(m.Body)

@@ -22,7 +22,8 @@ func (m *messageSpec) resolve() *model.Message {
 		File:       m.file.Name,
 		Pos:        m.name.pos,
 
-		HeaderVersions: m.resolveHeaders(),
+		RequestUnstable: m.requestUnstable,
+		HeaderVersions:  m.resolveHeaders(),
 	}
 	for _, l := range m.listeners {
 		message.Listeners = append(message.Listeners, l.value)
@@ -107,4 +108,11 @@ func (f *fieldSpec) resolve(structs map[*structSpec]*model.Struct) *model.Field 
 		field.Type = model.Type{Kind: model.Array, Elem: &element}
 	}
 	return field
+}
+
+// markUnstableResponses finds the responses whose highest version is the unstable version of their request.
+func markUnstableResponses(messages []*messageSpec) {
+	eachPair(messages, func(request, response *messageSpec) {
+		response.requestUnstable = request.unstable.value == "true" && request.valid.High == response.valid.High
+	})
 }

@@ -697,7 +697,7 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 
 	b = append(e.CompactStringLen(b, len(m.RackId), "RackId"), m.RackId...)
 
-	if m.ClusterId.Valid || m.ReplicaState != nil || !m.UnknownTags.IsEmpty() {
+	if m.ClusterId != (kwire.NullString{}) || m.ReplicaState != nil || !m.UnknownTags.IsEmpty() {
 		return m.encodeTags(e, b, version)
 	}
 	return append(b, 0) // no tagged fields
@@ -706,7 +706,7 @@ func (m *FetchRequest) encode(e *codec.Encoder, b []byte, version int16) []byte 
 // encodeTags appends the tagged fields, except those that have their defaults.
 func (m *FetchRequest) encodeTags(e *codec.Encoder, b []byte, version int16) []byte {
 	count := m.UnknownTags.Len()
-	if m.ClusterId.Valid {
+	if m.ClusterId != (kwire.NullString{}) {
 		count++
 	}
 	if m.ReplicaState != nil && !m.ReplicaState.isDefault() {
@@ -715,7 +715,7 @@ func (m *FetchRequest) encodeTags(e *codec.Encoder, b []byte, version int16) []b
 	b = codec.AppendUvarint(b, uint32(count))
 
 	var start int
-	if m.ClusterId.Valid {
+	if m.ClusterId != (kwire.NullString{}) {
 		b, start = e.BeginTag(b, 0)
 		b = e.NullString(b, codec.Compact, m.ClusterId, "ClusterId")
 		b = e.EndTag(b, start)
