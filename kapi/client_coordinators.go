@@ -7,6 +7,7 @@ import (
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/text/printable"
+	"github.com/kgen-go/kgen/kapi/internal/apis"
 	"github.com/kgen-go/kgen/kenum"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -16,9 +17,9 @@ import (
 // for g, and the error COORDINATOR_NOT_AVAILABLE for h.
 
 // findCoordinators returns a route for each group or transactional ID.
-func (s *session) findCoordinators(ctx context.Context, target Target, ids []string) (map[routeKey]route, error) {
+func (s *session) findCoordinators(ctx context.Context, target apis.Target, ids []string) (map[routeKey]route, error) {
 	req := &kafka.FindCoordinatorRequest{CoordinatorKeys: ids}
-	if target == TransactionCoordinator {
+	if target == apis.TransactionCoordinator {
 		req.KeyType = int8(kenum.CoordinatorTypeTransaction)
 	}
 
@@ -31,7 +32,7 @@ func (s *session) findCoordinators(ctx context.Context, target Target, ids []str
 
 	routes := map[routeKey]route{}
 	for _, it := range call.items {
-		routes[routeKey{target: target, name: it.key.name}] = coordinatorRoute(it)
+		routes[routeKey{target: target, name: it.Key.Name}] = coordinatorRoute(it)
 	}
 	s.cluster.brokers.addCoordinators(routes)
 	return routes, nil
@@ -39,7 +40,7 @@ func (s *session) findCoordinators(ctx context.Context, target Target, ids []str
 
 // coordinatorRoute converts the outcome for one ID in a FindCoordinator request to a route.
 func coordinatorRoute(it *item) route {
-	id := it.key.name
+	id := it.Key.Name
 	addr, err := coordinatorAddr(it)
 
 	// A program's tests may send a request without a group ID to a Server that handles only
@@ -61,6 +62,6 @@ func coordinatorAddr(it *item) (string, error) {
 	if it.err != nil {
 		return "", it.err
 	}
-	c := it.result.value.Addr().Interface().(*kafka.FindCoordinatorResponseCoordinator)
+	c := it.result.Value.Addr().Interface().(*kafka.FindCoordinatorResponseCoordinator)
 	return hostPort(c.Host, c.Port), codeError(c.ErrorCode, c.ErrorMessage.Value)
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi/internal/rawbatch"
 	"github.com/kgen-go/kgen/kerror"
 )
 
@@ -61,7 +62,7 @@ func (f *fetchCall) exchangeUnlessRestored(
 	ctx context.Context, leader route, lastEpoch int32,
 ) (*kafka.FetchResponsePartitionData, error) {
 	const reason = "a new leader has restored older records"
-	isOlder := func(first rawBatch) bool { return first.hasHeader() && first.leaderEpoch() < lastEpoch }
+	isOlder := func(first rawbatch.Batch) bool { return first.HasHeader() && first.LeaderEpoch() < lastEpoch }
 
 	switch before, err := f.exchange(ctx, leader, f.offset-1, noEpoch); {
 	case isOutOfRange(err): // retention has deleted that record, so only the next one can tell

@@ -7,6 +7,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kgen-go/kgen/kapi/internal/apis"
+	"github.com/kgen-go/kgen/kapi/internal/byname"
+	"github.com/kgen-go/kgen/kapi/internal/itemlist"
 	"github.com/kgen-go/kgen/kenum"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
@@ -70,7 +73,7 @@ type scope struct {
 // scopesOn returns the structs on the path to a code, and the field of the code.
 func scopesOn(resp kwire.Message, path string) (scopes []scope, code *kreflect.Field) {
 	message, _ := kreflect.Of(resp) // it has a schema, or there would be no path
-	s := scope{schema: message.Body, value: body(resp)}
+	s := scope{schema: message.Body, value: byname.Body(resp)}
 	for step := range strings.SplitSeq(path, ".") {
 		scopes = append(scopes, s)
 		name, index, _ := strings.Cut(strings.TrimSuffix(step, "]"), "[")
@@ -81,7 +84,7 @@ func scopesOn(resp kwire.Message, path string) (scopes []scope, code *kreflect.F
 		}
 
 		v := s.value.FieldByName(name)
-		if i, _ := strconv.Atoi(index); i < length(v) {
+		if i, _ := strconv.Atoi(index); i < byname.Len(v) {
 			v = v.Index(i)
 		}
 		s = scope{name: name, schema: f.Struct, value: reflect.Indirect(v)}
@@ -111,7 +114,7 @@ func (s scope) roleOf(f *kreflect.Field, resp kwire.Message) role {
 	case f.Entity == kreflect.TopicName:
 		return topicRole
 	}
-	return s.resourceRole(f, apiOf(resp).items)
+	return s.resourceRole(f, apis.Of(resp).Items)
 }
 
 func (s scope) namesPartition(name string) bool {
@@ -123,12 +126,12 @@ func (s scope) namesPartition(name string) bool {
 
 // resourceRole returns the role of f if it names the resource of a configuration. The resource of
 // an ACL has no role, because its name can be a pattern.
-func (s scope) resourceRole(f *kreflect.Field, items *itemList) role {
-	if items == nil || items.response.resourceType == "" || f.GoName != items.response.name {
+func (s scope) resourceRole(f *kreflect.Field, items *itemlist.List) role {
+	if items == nil || items.Response.ResourceType == "" || f.GoName != items.Response.Name {
 		return noRole
 	}
 
-	switch kenum.ConfigResourceType(intValue(s.value.FieldByName(items.response.resourceType))) {
+	switch kenum.ConfigResourceType(byname.Int(s.value.FieldByName(items.Response.ResourceType))) {
 	case kenum.ConfigResourceTypeTopic:
 		return topicRole
 	case kenum.ConfigResourceTypeGroup:
@@ -145,7 +148,7 @@ func (s scope) label(r role, f, code *kreflect.Field) string {
 		return ""
 	}
 
-	if name := stringValue(v); name.Valid && name.Value != "" {
+	if name := byname.String(v); name.Valid && name.Value != "" {
 		return fmt.Sprintf("%s %q", r, name.Value)
 	}
 	if r == partitionRole || (r == topicIDRole && !v.IsZero()) {

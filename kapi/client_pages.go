@@ -6,37 +6,39 @@ import (
 	"reflect"
 
 	"github.com/kgen-go/kgen/internal/text/printable"
+	"github.com/kgen-go/kgen/kapi/internal/apis"
+	"github.com/kgen-go/kgen/kapi/internal/byname"
 	"github.com/kgen-go/kgen/kwire"
 )
 
-const pageLimitField = "ResponsePartitionLimit"
-
 // wantsAllPages reports whether a DescribeTopicPartitions request leaves paging to Ask.
 func wantsAllPages(req kwire.Message) bool {
-	cursor, limit := field(req, "Cursor"), intValue(field(req, pageLimitField))
-	return cursor.IsValid() && !isSet(cursor) && (limit == 0 || limit == defaultPageLimit(req))
+	cursor, limit := byname.Field(req, "Cursor"), byname.Int(byname.Field(req, apis.PageLimitField))
+	return cursor.IsValid() && !byname.IsSet(cursor) && (limit == 0 || limit == defaultPageLimit(req))
 }
 
-func defaultPageLimit(req kwire.Message) int64 { return intValue(field(newLike(req), pageLimitField)) }
+func defaultPageLimit(req kwire.Message) int64 {
+	return byname.Int(byname.Field(byname.NewLike(req), apis.PageLimitField))
+}
 
 // askPages fetches all pages of DescribeTopicPartitions and merges them.
 func (s *session) askPages(ctx context.Context, req, resp kwire.Message) (kwire.Message, error) {
-	req = shallowCopy(req)
-	setInt(field(req, pageLimitField), defaultPageLimit(req))
-	cursor := field(req, "Cursor")
+	req = byname.ShallowCopy(req)
+	byname.SetInt(byname.Field(req, apis.PageLimitField), defaultPageLimit(req))
+	cursor := byname.Field(req, "Cursor")
 
-	topics := reflect.New(field(resp, "Topics").Type()).Elem()
+	topics := reflect.New(byname.Field(resp, "Topics").Type()).Elem()
 	positions := map[string]int{} // in topics, by name
 	for {
-		page, err := s.askWhole(ctx, routeKey{target: AnyBroker}, req, newLike(resp))
+		page, err := s.askWhole(ctx, routeKey{target: apis.AnyBroker}, req, byname.NewLike(resp))
 		if page == nil || (err != nil && s.interrupted(ctx) != nil) {
 			return nil, withCause(s.interrupted(ctx), err)
 		}
-		forEach(body(page), "Topics", func(topic reflect.Value) { mergeTopic(topics, positions, topic) })
+		byname.ForEach(byname.Body(page), "Topics", func(topic reflect.Value) { mergeTopic(topics, positions, topic) })
 
-		next := field(page, "NextCursor")
+		next := byname.Field(page, "NextCursor")
 		if next.IsNil() {
-			field(page, "Topics").Set(topics)
+			byname.Field(page, "Topics").Set(topics)
 			return page, Err(page)
 		}
 
@@ -46,19 +48,19 @@ func (s *session) askPages(ctx context.Context, req, resp kwire.Message) (kwire.
 				resp.Info().Name, printable.Line(at.topic), at.partition)
 		}
 		cursor.Set(reflect.New(cursor.Type().Elem()))
-		assign(cursor.Elem(), next.Elem())
+		byname.Assign(cursor.Elem(), next.Elem())
 	}
 }
 
 // mergeTopic adds a topic to topics, or continues it if an earlier page had it too.
 func mergeTopic(topics reflect.Value, positions map[string]int, topic reflect.Value) {
-	name := stringValue(topic.FieldByName("Name")).Value
+	name := byname.String(topic.FieldByName("Name")).Value
 	i, seen := positions[name]
 	switch {
 	case !seen:
 		positions[name] = topics.Len()
-		push(topics, topic)
-	case isSet(topic.FieldByName("ErrorCode")):
+		byname.Push(topics, topic)
+	case byname.IsSet(topic.FieldByName("ErrorCode")):
 		topics.Index(i).Set(topic)
 	default:
 		partitions := topics.Index(i).FieldByName("Partitions")

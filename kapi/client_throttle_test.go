@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi/internal/apis"
+	"github.com/kgen-go/kgen/kapi/internal/byname"
 	"github.com/kgen-go/kgen/kreflect"
 )
 
@@ -34,7 +36,7 @@ func TestThrottledVersions(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		field(resp, "ThrottleTimeMs").SetInt(5)
+		byname.Field(resp, "ThrottleTimeMs").SetInt(5)
 
 		if throttleTime(resp, int16(first)) == 0 {
 			t.Errorf("%s v%d: the client does not wait", key, first)
@@ -46,7 +48,7 @@ func TestThrottledVersions(t *testing.T) {
 		}
 		previous := int16(first) - 1
 		hasField := previous >= resp.Info().Lowest && schema.Body.Field("ThrottleTimeMs").Versions.Contains(previous)
-		if (hasField || apiByKey(key).throttleFrom > 0) && throttleTime(resp, previous) != 0 {
+		if (hasField || apis.ByKey(key).ThrottleFrom > 0) && throttleTime(resp, previous) != 0 {
 			t.Errorf("%s v%d: the client waits, although the broker has waited before", key, previous)
 		}
 	}

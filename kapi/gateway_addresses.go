@@ -6,6 +6,8 @@ import (
 	"reflect"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi/internal/apis"
+	"github.com/kgen-go/kgen/kapi/internal/byname"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -21,7 +23,7 @@ func (g *gateway) replaceAddresses(resp kwire.Message, client net.Conn) error {
 	var lacksPort error
 	named := map[int32]*brokerPort{} // FindCoordinator repeats a broker for each key, and Listen must not fail as often
 	for _, path := range addressPaths(resp) {
-		path.visit(body(resp), func(broker reflect.Value, a Address) bool {
+		path.visit(byname.Body(resp), func(broker reflect.Value, a Address) bool {
 			node := nodeIDOf(broker)
 			if named[node] == nil {
 				named[node] = g.portFor(node, a)
@@ -33,16 +35,16 @@ func (g *gateway) replaceAddresses(resp kwire.Message, client net.Conn) error {
 			return true
 		})
 	}
-	if belongsTo(resp, kafka.KeyMetadata) && len(named) > 0 { // a broker that is starting can know none
+	if apis.BelongsTo(resp, kafka.KeyMetadata) && len(named) > 0 { // a broker that is starting can know none
 		g.forgetFormerBrokers(named)
 	}
 	if lacksPort == nil {
 		return nil
 	}
 
-	brokers := field(resp, "Brokers")
-	deleteFunc(brokers, isOffline)
-	deleteFunc(field(resp, "NodeEndpoints"), isOffline)
+	brokers := byname.Field(resp, "Brokers")
+	byname.DeleteFunc(brokers, isOffline)
+	byname.DeleteFunc(byname.Field(resp, "NodeEndpoints"), isOffline)
 	if brokers.IsValid() && brokers.Len() == 0 {
 		return lacksPort
 	}
@@ -52,9 +54,9 @@ func (g *gateway) replaceAddresses(resp kwire.Message, client net.Conn) error {
 // nodeIDOf returns the ID in the struct with a broker's address.
 func nodeIDOf(broker reflect.Value) int32 {
 	if id := broker.FieldByName("BrokerId"); id.IsValid() { // in DescribeCluster
-		return int32(intValue(id))
+		return int32(byname.Int(id))
 	}
-	return int32(intValue(broker.FieldByName("NodeId")))
+	return int32(byname.Int(broker.FieldByName("NodeId")))
 }
 
 // advertise sets a to the address at which a client reaches the port.
@@ -76,8 +78,8 @@ func (port *brokerPort) advertise(a Address, client net.Conn) error {
 
 func setOffline(broker reflect.Value, a Address) {
 	*a.Host, *a.Port = "", -1
-	setInt(broker.FieldByName("NodeId"), -1)
-	setInt(broker.FieldByName("ErrorCode"), int64(kerror.CoordinatorNotAvailable)) // only coordinators have one
+	byname.SetInt(broker.FieldByName("NodeId"), -1)
+	byname.SetInt(broker.FieldByName("ErrorCode"), int64(kerror.CoordinatorNotAvailable)) // only coordinators have one
 }
 
-func isOffline(broker reflect.Value) bool { return intValue(broker.FieldByName("Port")) < 0 }
+func isOffline(broker reflect.Value) bool { return byname.Int(broker.FieldByName("Port")) < 0 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi/internal/byname"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
@@ -49,7 +50,7 @@ func (call *serverCall) confine(ctx context.Context, h *RequestHeader, req kwire
 	switch key := call.kafkaKey(); {
 	case key == kafka.KeyMetadata:
 		failHiddenTopics(resp, req, denied)
-	case key == kafka.KeyFetch && length(field(resp, "Responses")) < length(field(whole, "Responses")):
+	case key == kafka.KeyFetch && byname.Len(byname.Field(resp, "Responses")) < byname.Len(byname.Field(whole, "Responses")):
 		call.conn.fetchSession = 0 // so the client must name its topics again, and learns that it has lost one
 	}
 	return resp, nil
@@ -139,23 +140,23 @@ func (call *serverCall) toBroker(s nameScope, req kwire.Message) (inner kwire.Me
 // failHiddenTopics completes the client's copy of a Metadata response, so that each requested topic has a result.
 // The ID of a hidden topic gets the same one as an ID that does not exist.
 func failHiddenTopics(resp, req kwire.Message, denied []string) {
-	topics := field(resp, "Topics")
-	if length(field(req, "Topics")) == len(denied) && len(denied) > 0 {
+	topics := byname.Field(resp, "Topics")
+	if byname.Len(byname.Field(req, "Topics")) == len(denied) && len(denied) > 0 {
 		topics.SetZero() // version 0 cannot ask for no topics, and has got all
 	}
 	fail := func(key string, value any, code kerror.Code) {
-		topic := push(topics, newElement(topics))
+		topic := byname.Push(topics, byname.NewElement(topics))
 		topic.FieldByName("Name").SetZero() // null
-		assign(topic.FieldByName(key), reflect.ValueOf(value))
-		setInt(topic.FieldByName("ErrorCode"), int64(code))
+		byname.Assign(topic.FieldByName(key), reflect.ValueOf(value))
+		byname.SetInt(topic.FieldByName("ErrorCode"), int64(code))
 	}
 
 	unanswered := map[kwire.UUID]bool{}
-	idOf := func(topic reflect.Value) kwire.UUID { return uuidValue(topic.FieldByName("TopicId")) }
-	forEach(body(req), "Topics", func(topic reflect.Value) { unanswered[idOf(topic)] = true })
+	idOf := func(topic reflect.Value) kwire.UUID { return byname.UUID(topic.FieldByName("TopicId")) }
+	byname.ForEach(byname.Body(req), "Topics", func(topic reflect.Value) { unanswered[idOf(topic)] = true })
 	if delete(unanswered, kwire.UUID{}); len(unanswered) > 0 {
-		forEach(body(resp), "Topics", func(topic reflect.Value) { delete(unanswered, idOf(topic)) })
-		forEach(body(req), "Topics", func(topic reflect.Value) {
+		byname.ForEach(byname.Body(resp), "Topics", func(topic reflect.Value) { delete(unanswered, idOf(topic)) })
+		byname.ForEach(byname.Body(req), "Topics", func(topic reflect.Value) {
 			if unanswered[idOf(topic)] {
 				fail("TopicId", idOf(topic), kerror.UnknownTopicId)
 			}

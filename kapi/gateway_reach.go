@@ -5,6 +5,8 @@ import (
 	"reflect"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi/internal/apis"
+	"github.com/kgen-go/kgen/kapi/internal/byname"
 	"github.com/kgen-go/kgen/kenum"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kreflect"
@@ -35,7 +37,7 @@ var confinable = map[kafka.Key]int16{
 // limitReach removes from a request what could reach more than it names, or else returns an error.
 func (call *serverCall) limitReach(h *RequestHeader, req kwire.Message) error {
 	key := call.kafkaKey()
-	if key == privateKey { // its handler knows what it reaches
+	if key == apis.PrivateKey { // its handler knows what it reaches
 		return nil
 	}
 	if what, code := excessOf(key, req); code != kerror.None {
@@ -55,22 +57,22 @@ func (call *serverCall) limitReach(h *RequestHeader, req kwire.Message) error {
 func excessOf(key kafka.Key, req kwire.Message) (what string, code kerror.Code) {
 	switch key {
 	case kafka.KeyFetch:
-		if intValue(field(req, "ReplicaId")) >= 0 { // it would evade quotas, and evict others' sessions
+		if byname.Int(byname.Field(req, "ReplicaId")) >= 0 { // it would evade quotas, and evict others' sessions
 			return "fetching as a replica", kerror.ClusterAuthorizationFailed
 		}
 	case kafka.KeyFindCoordinator:
-		if keyType := kenum.CoordinatorType(intValue(field(req, "KeyType"))); coordinatorKinds[keyType] == "" {
+		if keyType := kenum.CoordinatorType(byname.Int(byname.Field(req, "KeyType"))); coordinatorKinds[keyType] == "" {
 			return "coordinators of anything but groups and transactions", kerror.ClusterAuthorizationFailed
 		}
 	case kafka.KeyConsumerGroupHeartbeat:
-		if stringValue(field(req, "SubscribedTopicRegex")).Value != "" {
+		if byname.String(byname.Field(req, "SubscribedTopicRegex")).Value != "" {
 			return "patterns that the broker evaluates", kerror.InvalidRegularExpression
 		}
 	case kafka.KeyDescribeConfigs, kafka.KeyAlterConfigs, kafka.KeyIncrementalAlterConfigs:
 		isTopic := func(r reflect.Value) bool {
-			return intValue(r.FieldByName("ResourceType")) == int64(kenum.ConfigResourceTypeTopic)
+			return byname.Int(r.FieldByName("ResourceType")) == int64(kenum.ConfigResourceTypeTopic)
 		}
-		if !every(body(req), "Resources", isTopic) { // even a group's configuration can name a topic
+		if !byname.Every(byname.Body(req), "Resources", isTopic) { // even a group's configuration can name a topic
 			return "configurations of anything but topics", kerror.ClusterAuthorizationFailed
 		}
 	}
@@ -80,10 +82,10 @@ func excessOf(key kafka.Key, req kwire.Message) (what string, code kerror.Code) 
 // limitSession keeps a Fetch from any session but that of its connection, because a broker serves or closes a
 // session for anybody who has its ID. Clients bring their old ID to a new connection, so this is not logged.
 func (call *serverCall) limitSession(req kwire.Message) error {
-	id := field(req, "SessionId")
+	id := byname.Field(req, "SessionId")
 	switch {
-	case intValue(id) == 0 || intValue(id) == call.conn.fetchSession:
-	case intValue(field(req, "SessionEpoch")) > 0:
+	case byname.Int(id) == 0 || byname.Int(id) == call.conn.fetchSession:
+	case byname.Int(byname.Field(req, "SessionEpoch")) > 0:
 		return kerror.FetchSessionIdNotFound.Err()
 	default: // the request is complete, and would only close that session
 		id.SetZero()
@@ -95,12 +97,12 @@ func (call *serverCall) limitSession(req kwire.Message) error {
 func (call *serverCall) limitResponse(resp kwire.Message) kwire.Message {
 	key := call.kafkaKey()
 	if key == kafka.KeyFetch {
-		call.conn.fetchSession = intValue(field(resp, "SessionId"))
+		call.conn.fetchSession = byname.Int(byname.Field(resp, "SessionId"))
 	}
 
 	hasTags := false
 	eachUnknownTags(resp, func(*kwire.Tags) { hasTags = true })
-	if hasTags && key != privateKey {
+	if hasTags && key != apis.PrivateKey {
 		resp = kreflect.Clone(resp)
 		dropUnknownTags(resp)
 	}
@@ -122,7 +124,7 @@ func eachUnknownTags(m kwire.Message, f func(*kwire.Tags)) {
 				visit(v.Index(i), s)
 			}
 		case reflect.Struct:
-			if tags := fieldPointer[kwire.Tags](v, "UnknownTags"); tags != nil && !tags.IsEmpty() {
+			if tags := byname.FieldPointer[kwire.Tags](v, "UnknownTags"); tags != nil && !tags.IsEmpty() {
 				f(tags)
 			}
 			for _, inner := range s.Fields {
@@ -134,6 +136,6 @@ func eachUnknownTags(m kwire.Message, f func(*kwire.Tags)) {
 	}
 
 	if schema, err := kreflect.Of(m); err == nil {
-		visit(body(m), schema.Body)
+		visit(byname.Body(m), schema.Body)
 	}
 }

@@ -5,6 +5,9 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/kgen-go/kgen/kapi/internal/byname"
+	"github.com/kgen-go/kgen/kapi/internal/rawbatch"
+	"github.com/kgen-go/kgen/kapi/internal/respond"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -100,9 +103,9 @@ func (call *serverCall) fitRecords(resp kwire.Message, size int64) kwire.Message
 // cutRecords returns a copy of a Fetch response with the first batch, and the further ones that fit in room.
 // Each partition keeps its earliest batches, so its consumer asks for the others next.
 func cutRecords(resp kwire.Message, room int64) kwire.Message {
-	resp, isFirst := withCopiedLists(resp, "Responses", "Partitions"), true
-	eachFetchResult(resp, func(r fetchResult) {
-		data, kept := *r.records, 0
+	resp, isFirst := byname.WithCopiedLists(resp, "Responses", "Partitions"), true
+	respond.EachFetchResult(resp, func(r respond.FetchResult) {
+		data, kept := *r.Records, 0
 		for kept < len(data) {
 			size := firstBatchSize(data[kept:])
 			if int64(size) > room && !isFirst {
@@ -110,15 +113,15 @@ func cutRecords(resp kwire.Message, room int64) kwire.Message {
 			}
 			kept, room, isFirst = kept+size, room-int64(size), false
 		}
-		*r.records = data[:kept]
+		*r.Records = data[:kept]
 	})
 	return resp
 }
 
 // firstBatchSize returns the size of the first batch in any format, or that of data if the batch is incomplete.
-func firstBatchSize(data rawBatch) int {
-	if len(data) < posLeaderEpoch { // the length ends there
+func firstBatchSize(data rawbatch.Batch) int {
+	if len(data) < rawbatch.PosLeaderEpoch { // the length ends there
 		return len(data)
 	}
-	return int(min(data.size(), int64(len(data))))
+	return int(min(data.Size(), int64(len(data))))
 }

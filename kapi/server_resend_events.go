@@ -4,6 +4,8 @@ import (
 	"reflect"
 	"slices"
 
+	"github.com/kgen-go/kgen/kapi/internal/byname"
+	"github.com/kgen-go/kgen/kapi/internal/produced"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
@@ -23,9 +25,9 @@ import (
 //
 // Restore is safe for concurrent use, also in a handler.
 func (s *Server) Restore(topic string, topicID kwire.UUID, partition int32, offset int64, batch []byte) {
-	hashes := producedPartition{topic, &topicID, partition}.hashes()
+	hashes := hashesOf(produced.Partition{Topic: topic, TopicID: &topicID, Index: partition})
 	if len(batch) == 0 {
-		s.resends.forget(offset, func(p partitionHash) bool { return slices.Contains(hashes[:], p) })
+		s.resends.forget(offset, func(p produced.Hash) bool { return slices.Contains(hashes[:], p) })
 		return
 	}
 
@@ -39,9 +41,9 @@ func (s *Server) Restore(topic string, topicID kwire.UUID, partition int32, offs
 	}
 }
 
-// hashes returns the hashes of p for all versions of Produce.
-func (p producedPartition) hashes() [2]partitionHash {
-	return [...]partitionHash{p.hash(0), p.hash(produceByIDFrom)}
+// hashesOf returns the hashes of p for all versions of Produce.
+func hashesOf(p produced.Partition) [2]produced.Hash {
+	return [...]produced.Hash{p.Hash(0), p.Hash(produced.ByIDFrom)}
 }
 
 // restore adds the receipt for a batch that another node or process has stored. The producer has been
@@ -57,7 +59,7 @@ func (t *resendTable) restore(source batchSource, r receipt, accepted uint64) {
 }
 
 // forget removes the receipts from an offset on, in the partitions that match. A receipt without an offset counts as 0.
-func (t *resendTable) forget(from int64, matches func(partitionHash) bool) {
+func (t *resendTable) forget(from int64, matches func(produced.Hash) bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for source, state := range t.sources.all {
@@ -70,20 +72,20 @@ func (t *resendTable) forget(from int64, matches func(partitionHash) bool) {
 // forgetTopics takes a response to DeleteTopics. A new topic with the same name has none of the batches.
 func (t *resendTable) forgetTopics(resp kwire.Message) {
 	deleted, lacksName := map[uint64]bool{}, false
-	forEach(body(resp), "Responses", func(topic reflect.Value) {
-		if intValue(topic.FieldByName("ErrorCode")) != int64(kerror.None) {
+	byname.ForEach(byname.Body(resp), "Responses", func(topic reflect.Value) {
+		if byname.Int(topic.FieldByName("ErrorCode")) != int64(kerror.None) {
 			return
 		}
 
-		name, id := stringValue(topic.FieldByName("Name")).Value, uuidValue(topic.FieldByName("TopicId"))
+		name, id := byname.String(topic.FieldByName("Name")).Value, byname.UUID(topic.FieldByName("TopicId"))
 		lacksName = lacksName || name == "" // so it may be any topic
-		for _, p := range (producedPartition{topic: name, topicID: &id}).hashes() {
-			deleted[p.topic] = true
+		for _, p := range hashesOf(produced.Partition{Topic: name, TopicID: &id}) {
+			deleted[p.Topic] = true
 		}
 	})
 
 	if len(deleted) > 0 {
-		t.forget(0, func(p partitionHash) bool { return lacksName || deleted[p.topic] })
+		t.forget(0, func(p produced.Hash) bool { return lacksName || deleted[p.Topic] })
 	}
 }
 
@@ -95,7 +97,7 @@ func (t *resendTable) noteProducer(req, resp kwire.Message) {
 
 	// A transactional producer that repeats its request for a higher epoch gets the same one again.
 	before, after := producerIn(req), producerIn(resp)
-	isRenewal := field(req, "ProducerId").IsValid() && after.id == before.id && after.epoch > before.epoch
+	isRenewal := byname.Field(req, "ProducerId").IsValid() && after.id == before.id && after.epoch > before.epoch
 
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -107,5 +109,5 @@ func (t *resendTable) noteProducer(req, resp kwire.Message) {
 }
 
 func producerIn(m kwire.Message) producerEpoch {
-	return producerEpoch{intValue(field(m, "ProducerId")), int16(intValue(field(m, "ProducerEpoch")))}
+	return producerEpoch{byname.Int(byname.Field(m, "ProducerId")), int16(byname.Int(byname.Field(m, "ProducerEpoch")))}
 }

@@ -1,0 +1,62 @@
+package apis
+
+import (
+	"reflect"
+	"time"
+
+	"github.com/kgen-go/kgen/kapi/internal/byname"
+)
+
+// DefaultTimeout is how long a client waits for a response, unless the program says otherwise.
+const DefaultTimeout = 30 * time.Second
+
+// This file gives calls the connections of a broker. Requests are divided into lanes, and each lane
+// has MaxConnsPerBroker places, for connections in use and for dials. With a free place, a call gets an
+// idle connection or else a new one (client_pooldial.go). Without one, it goes behind requests of the same
+// API that are still in transit (client_pace.go), or else waits in the lane's line (client_line.go).
+//
+// session.mu guards all of it. A change that can free a place goes through update, which then
+// serves the lines. The holder of that mutex may lock a Conn or a peer, but not the brokerList.
+
+// A Lane is a class of requests with its own share of a broker's connections.
+type Lane uint8
+
+const (
+	DefaultLane Lane = iota
+	ProduceLane      // the broker holds a request until the replicas have it
+	FetchLane        // the broker may hold a request for a bounded time
+	SharedLane       // limits only the dials for Cluster.Broker and Cluster.Any
+
+	// This lane has no limit. Its requests, JoinGroup and SyncGroup, wait for each other, so any limit
+	// could deadlock. The price is that each of their calls that gives up can leave a dial running.
+	RebalanceLane
+
+	NumLanes
+	NumPooledLanes = 3 // those that have a limit and return their connections
+)
+
+// A Quota is a kind of traffic that brokers throttle separately.
+type Quota uint8
+
+const (
+	RequestQuota Quota = iota
+	ProduceQuota
+	FetchQuota
+	MutationQuota // of the controller (KIP-599)
+	NoQuota       // is never throttled
+	NumQuotas
+)
+
+func fetchWait(req reflect.Value) time.Duration { return Milliseconds(req.FieldByName("MaxWaitMs")) }
+
+// joinGroupWait allows for a whole rebalance, which the session timeout bounds in
+// version 0.
+func joinGroupWait(req reflect.Value) time.Duration {
+	const slack = 5 * time.Second
+	rebalance, session := req.FieldByName("RebalanceTimeoutMs"), req.FieldByName("SessionTimeoutMs")
+	return max(Milliseconds(rebalance), Milliseconds(session)) + slack
+}
+
+func Milliseconds(v reflect.Value) time.Duration {
+	return time.Duration(max(0, byname.Int(v))) * time.Millisecond
+}

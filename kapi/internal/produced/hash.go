@@ -1,0 +1,47 @@
+package produced
+
+import (
+	"hash/maphash"
+
+	"github.com/kgen-go/kgen/kapi/internal/itemlist"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// A Hash stands for a partition, so that the server keeps no topic names.
+type Hash struct {
+	Topic uint64
+	index int64 // without padding, a map hashes the struct in one step
+}
+
+type Set map[Hash]bool
+
+var partitionSeed = maphash.MakeSeed()
+
+// ByIDFrom is the first version of Produce that identifies topics by ID.
+const ByIDFrom = 13
+
+// Hash uses only what the version sends, because a handler may add the name or the ID.
+func (p Partition) Hash(version int16) Hash {
+	if version >= ByIDFrom {
+		return Hash{maphash.Bytes(partitionSeed, p.TopicID[:]), int64(p.Index)}
+	}
+	return Hash{maphash.String(partitionSeed, p.Topic), int64(p.Index)}
+}
+
+// A Hasher hashes the partitions of one message, and each of its topics only once.
+type Hasher struct {
+	Version int16
+	topicID *kwire.UUID // its address tells the topics of a message apart
+	topic   uint64
+}
+
+func (h *Hasher) Hash(p Partition) Hash {
+	if p.TopicID != h.topicID {
+		h.topicID, h.topic = p.TopicID, p.Hash(h.Version).Topic
+	}
+	return Hash{h.topic, int64(p.Index)}
+}
+
+func HashEntry(e itemlist.Entry, version int16) Hash {
+	return Partition{e.Key.Name, &e.Key.TopicID, e.Key.Number}.Hash(version)
+}

@@ -1,0 +1,2 @@
+// Package repeats limits how often a request may name one item. It touches only requests.
+package repeats

@@ -1,0 +1,131 @@
+package respond
+
+import (
+	"reflect"
+	"sync"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi/internal/apis"
+	"github.com/kgen-go/kgen/kapi/internal/byname"
+	"github.com/kgen-go/kgen/kapi/internal/errcodes"
+	"github.com/kgen-go/kgen/kapi/internal/legacy"
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kreflect"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// usesCurrentFields reports whether handlers see the fields of current versions in req
+// and its response, whatever the client's version.
+func usesCurrentFields(req kwire.Message) bool {
+	return apis.Of(req).IsKafkas() && req.Info().Highest >= legacy.ListFrom(req)
+}
+
+// Rules are what a server knows about the responses of one handler. They are safe for concurrent use.
+type Rules struct {
+	key             kafka.Key     // of the Kafka API, or any other value for a private one
+	like            kwire.Message // only its type matters
+	currentFields   bool          // see usesCurrentFields
+	codes           *errcodes.Tree
+	warnOfNoBrokers sync.Once
+}
+
+func NewRules(key kafka.Key, req, resp kwire.Message) *Rules {
+	return &Rules{key: key, like: resp, currentFields: usesCurrentFields(req), codes: errcodes.TreeOf(resp)}
+}
+
+// A Draft is a response on its way to a handler and back.
+type Draft struct {
+	rules     *Rules
+	req, Resp kwire.Message
+	version   int16
+	lists     []prefilledList // see noteLengths
+	carriers  int             // the result of legacy.GroupErrorCarriers before the handler ran
+	Mistake   error           // of the handler, for Server.Log
+}
+
+// Start returns the response that the handler starts with.
+func (h *Rules) Start(req kwire.Message, version int16) Draft {
+	d := h.prefill(req, version)
+	d.noteLengths()
+	return d
+}
+
+// Finish returns the response for the client, once the handler has returned handlerErr. A withheld response
+// is not sent. An error means that the connection must close.
+func (d *Draft) Finish(handlerErr error, isWithheld bool) (kwire.Message, error) {
+	if handlerErr == nil {
+		handlerErr = d.placeAppended()
+	}
+	if handlerErr != nil {
+		return d.returnedFailure(handlerErr)
+	}
+
+	d.Mistake = d.failBatchesWithoutOffset(isWithheld)
+	return d.exposeFailures()
+}
+
+func (h *Rules) prefill(req kwire.Message, version int16) Draft {
+	resp := h.outline(req, version)
+	switch h.key {
+	case kafka.KeyProduce:
+		markOffsetsNotSet(resp)
+	case kafka.KeyOffsetFetch:
+		markNoCommits(resp, "Groups.Topics.Partitions", "CommittedOffset")
+		markNoCommits(resp, "Topics.Partitions", "CommittedOffset")
+	case kafka.KeyDescribeShareGroupOffsets:
+		markNoCommits(resp, "Groups.Topics.Partitions", "StartOffset")
+	}
+	return Draft{
+		rules:    h,
+		req:      req,
+		Resp:     resp,
+		version:  version,
+		carriers: legacy.GroupErrorCarriers(resp, version),
+	}
+}
+
+// markNoCommits makes the partitions in resp say that they have no committed offset. The
+// default would be a commit at offset 0.
+func markNoCommits(resp kwire.Message, partitions, offset string) {
+	byname.ForEach(byname.Body(resp), partitions, func(p reflect.Value) { byname.SetInt(p.FieldByName(offset), -1) })
+}
+
+// outline returns a response with a result for each item of req.
+func (h *Rules) outline(req kwire.Message, version int16) kwire.Message {
+	switch req := req.(type) {
+	case *kafka.ProduceRequest:
+		return outlineProduce(req)
+	case *kafka.FetchRequest:
+		return outlineFetch(req)
+	}
+
+	resp := byname.ShallowCopy(h.like)
+	if !h.currentFields {
+		kreflect.Outline(resp, req, version)
+		return resp
+	}
+
+	kreflect.OutlineAll(resp, req)
+	if apis.BelongsTo(resp, kafka.KeyOffsetFetch) {
+		if legacy := byname.Field(resp, "Topics"); legacy.IsValid() {
+			legacy.SetZero() // handlers use Groups
+		}
+	}
+	return resp
+}
+
+// ErrorResponse returns the response to a request that fails with code. It has the type
+// of like. The request may use the current fields in a legacy version.
+func ErrorResponse(like, req kwire.Message, version int16, code kerror.Code) kwire.Message {
+	resp := byname.ShallowCopy(like)
+	switch {
+	case !apis.Of(req).IsKafkas():
+		kreflect.Fail(resp, req, version, code)
+	case version < legacy.ListFrom(req):
+		old, _ := legacy.OldForm(req, version)
+		kreflect.ErrorResponse(resp, old, version, code)
+	default:
+		kreflect.ErrorResponse(resp, req, version, code)
+	}
+	return resp
+}
