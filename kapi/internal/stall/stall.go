@@ -1,0 +1,97 @@
+// Package stall interrupts the I/O of a connection that makes no progress.
+//
+// It touches nothing but the connection's deadline, and that only once the time is up. So until then,
+// it replaces no deadline that the program has set.
+package stall
+
+import (
+	"sync"
+	"time"
+)
+
+// DefaultLimit is how long a peer may stall if the program sets no limit.
+const DefaultLimit = 10 * time.Minute
+
+// recheck is how often a timer asks whether its peer is still excused.
+const recheck = time.Second
+
+// LongAgo is a deadline that interrupts a read or a write.
+var LongAgo = time.Unix(1, 0)
+
+// Conn is the part of a [net.Conn] that a Timer needs.
+type Conn interface{ SetDeadline(time.Time) error }
+
+// A Timer interrupts the I/O of a connection unless it is stopped in time. It is safe for concurrent use.
+//
+// It is started and stopped for each request, so it leaves its runtime timer running, and checks the
+// deadline when that fires.
+type Timer struct {
+	conn    Conn
+	created time.Time
+
+	mu        sync.Mutex
+	deadline  time.Time   // zero if stopped
+	isExcused func() bool // or nil
+	timer     *time.Timer
+	firesAt   time.Time // zero unless timer is running
+}
+
+// New returns a stopped timer for conn.
+func New(conn Conn) *Timer { return &Timer{conn: conn, created: time.Now()} }
+
+// Now tells the time by the monotonic clock alone, which costs half as much as [time.Now].
+func (t *Timer) Now() time.Time { return t.created.Add(time.Since(t.created)) }
+
+// Start replaces any earlier limit.
+func (t *Timer) Start(limit time.Duration) { t.StartUnless(limit, nil) }
+
+// StartUnless is like Start, but extends the limit for as long as isExcused reports true.
+func (t *Timer) StartUnless(limit time.Duration, isExcused func() bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.deadline, t.isExcused = t.Now().Add(limit), isExcused
+	if !t.firesAt.IsZero() && !t.firesAt.After(t.deadline) {
+		return
+	}
+
+	t.firesAt = t.deadline
+	if t.timer == nil {
+		t.timer = time.AfterFunc(limit, t.fire)
+	} else {
+		t.timer.Reset(limit)
+	}
+}
+
+// Stop removes the limit until the next Start.
+func (t *Timer) Stop() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.deadline = time.Time{}
+}
+
+// Release stops t for good, so that the runtime does not keep the connection.
+func (t *Timer) Release() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.deadline = time.Time{}
+	if t.timer != nil {
+		t.timer.Stop()
+	}
+}
+
+func (t *Timer) fire() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+
+	t.firesAt = t.deadline
+	switch left := time.Until(t.deadline); {
+	case t.deadline.IsZero():
+	case left > 0:
+		t.timer.Reset(left)
+	case t.isExcused != nil && t.isExcused():
+		t.timer.Reset(recheck)
+	default:
+		t.firesAt = time.Time{}
+		t.conn.SetDeadline(LongAgo)
+	}
+}
