@@ -159,7 +159,9 @@ func (w *jsonWriter) value(f *Field, v reflect.Value) error {
 	case Float64:
 		w.dst = append(w.dst, kafkajson.FormatFloat(v.Float())...)
 	case UUID:
-		w.dst = append(w.dst, `"`+v.Interface().(kwire.UUID).String()+`"`...)
+		w.dst = append(w.dst, '"')
+		w.dst = base64.RawURLEncoding.AppendEncode(w.dst, v.Bytes()) // as in [kwire.UUID.String]
+		w.dst = append(w.dst, '"')
 	case String:
 		if v.Kind() == reflect.Struct {
 			v = v.Field(0) // of a NullString

@@ -16,6 +16,10 @@ import (
 func AppendString(dst []byte, s string) []byte {
 	dst = append(dst, '"')
 	for _, r := range s {
+		if isPlain := ' ' <= r && r < utf8.RuneSelf && r != '"' && r != '\\'; isPlain {
+			dst = append(dst, byte(r))
+			continue
+		}
 		switch i := strings.IndexRune("\"\\\b\f\n\r\t", r); {
 		case i >= 0:
 			dst = append(dst, '\\', `"\bfnrt`[i])
