@@ -8,6 +8,7 @@ import (
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/text/printable"
 	"github.com/kgen-go/kgen/kapi/internal/apis"
+	"github.com/kgen-go/kgen/kapi/internal/fault"
 	"github.com/kgen-go/kgen/kenum"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -63,5 +64,5 @@ func coordinatorAddr(it *item) (string, error) {
 		return "", it.err
 	}
 	c := it.result.Value.Addr().Interface().(*kafka.FindCoordinatorResponseCoordinator)
-	return hostPort(c.Host, c.Port), codeError(c.ErrorCode, c.ErrorMessage.Value)
+	return hostPort(c.Host, c.Port), fault.FromCode(c.ErrorCode, c.ErrorMessage.Value)
 }

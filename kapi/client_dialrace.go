@@ -6,6 +6,8 @@ import (
 	"errors"
 	"slices"
 	"time"
+
+	"github.com/kgen-go/kgen/kapi/internal/fault"
 )
 
 // A race gets a connection from one of several addresses, without waiting for a dead host to
@@ -94,7 +96,7 @@ func (r race) run(ctx context.Context, addrs []string) (*Conn, []error) {
 // isDecided reports whether other addresses are pointless after one has returned err: it has
 // won, it has shown that the addresses are out of date, or nobody waits for the result.
 func (r race) isDecided(ctx context.Context, err error) bool {
-	return err == nil || errors.Is(err, errMisrouted) || r.session.interrupted(ctx) != nil
+	return err == nil || errors.Is(err, fault.ErrMisrouted) || r.session.interrupted(ctx) != nil
 }
 
 // connectedFirst returns addrs, starting with one that has an idle connection if possible.

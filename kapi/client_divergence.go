@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi/internal/fault"
 	"github.com/kgen-go/kgen/kapi/internal/rawbatch"
 	"github.com/kgen-go/kgen/kerror"
 )
@@ -69,7 +70,7 @@ func (f *fetchCall) exchangeUnlessRestored(
 	case err != nil:
 		return nil, err
 	case len(before.Records) == 0: // the high watermark lags, or the broker reads from remote storage
-		return nil, fmt.Errorf("%s: the new leader does not yet return offset %d: %w", f.label(), f.offset-1, errTryAgain)
+		return nil, fmt.Errorf("%s: the new leader does not yet return offset %d: %w", f.label(), f.offset-1, fault.ErrTryAgain)
 	case isOlder(before.Records):
 		return nil, f.lostPosition(reason)
 	}
@@ -85,4 +86,4 @@ func (f *fetchCall) lostPosition(reason string) error {
 	return fmt.Errorf("%s: this Reader cannot continue at offset %d: %s: %w", f.label(), f.offset, reason, kerror.OffsetOutOfRange.Err())
 }
 
-func isOutOfRange(err error) bool { return codeOf(err) == kerror.OffsetOutOfRange }
+func isOutOfRange(err error) bool { return fault.Code(err) == kerror.OffsetOutOfRange }

@@ -8,6 +8,7 @@ import (
 	"github.com/kgen-go/kgen/internal/text/printable"
 	"github.com/kgen-go/kgen/kapi/internal/apis"
 	"github.com/kgen-go/kgen/kapi/internal/byname"
+	"github.com/kgen-go/kgen/kapi/internal/fault"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -32,7 +33,7 @@ func (s *session) askPages(ctx context.Context, req, resp kwire.Message) (kwire.
 	for {
 		page, err := s.askWhole(ctx, routeKey{target: apis.AnyBroker}, req, byname.NewLike(resp))
 		if page == nil || (err != nil && s.interrupted(ctx) != nil) {
-			return nil, withCause(s.interrupted(ctx), err)
+			return nil, fault.WithCause(s.interrupted(ctx), err)
 		}
 		byname.ForEach(byname.Body(page), "Topics", func(topic reflect.Value) { mergeTopic(topics, positions, topic) })
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/text/printable"
+	"github.com/kgen-go/kgen/kapi/internal/fault"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -28,7 +29,7 @@ func (p *produceCall) checkCluster(ctx context.Context, conn *Conn) error {
 	}
 	p.session.cluster.routes.fail(conn.addr) // the cluster may elect a leader elsewhere
 	err = fmt.Errorf("%s: %s now leads to another cluster; the batch may have been stored", p.label(), printable.Line(conn.addr))
-	return mark(err, errTryAgain)
+	return fault.Mark(err, fault.ErrTryAgain)
 }
 
 // hasTopic reports whether conn leads to the cluster that has a topic ID. That is stronger than a cluster
@@ -60,7 +61,7 @@ func (c *Conn) describeTopic(ctx context.Context, name string) (*kafka.MetadataR
 	version, _ := c.Version(req)
 	req.AllowAutoTopicCreation = version < 4 // older versions cannot disable it
 	if err := c.roundTrip(ctx, req, resp); err != nil && !errors.Is(err, kwire.ErrUnsupportedVersion) {
-		return nil, mark(err, errNotSent) // whatever became of this request, the batch was not sent
+		return nil, fault.Mark(err, fault.ErrNotSent) // whatever became of this request, the batch was not sent
 	}
 
 	c.producers.shownIDs.Store(resp.ClusterId.Value, true)

@@ -1,4 +1,4 @@
-package kapi
+package gravest
 
 import (
 	"fmt"
