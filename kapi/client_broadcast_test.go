@@ -116,10 +116,7 @@ func TestAskAllSharedAddress(t *testing.T) {
 		})
 	}
 
-	if err := second.Start("127.0.0.1:0"); err != nil {
-		t.Fatal(err)
-	}
-	defer second.Close()
+	launch(t, &second)
 
 	resp, err := kapi.Ask(t.Context(), start(t, &first), kafka.NewListGroupsRequest())
 	if err != nil || len(resp.Groups) != 2 {

@@ -2,10 +2,11 @@ package kapi_test
 
 import (
 	"errors"
-	"net"
+	"io"
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
@@ -88,10 +89,7 @@ func startPair(t *testing.T) (*pair, *kapi.Cluster) {
 	})
 
 	for _, s := range []*kapi.Server{&p.first, &p.second} {
-		if err := s.Start("127.0.0.1:0"); err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup(func() { s.Close() })
+		launch(t, s)
 	}
 	return p, connect(t, &p.first, &p.second)
 }
@@ -109,7 +107,11 @@ func (p *pair) refuse() error {
 // If the broker that was passed to Connect is down, Any must return another
 // one.
 func TestAnyUsesAnotherBroker(t *testing.T) {
-	p, c := startPair(t)
+	p, _ := startPair(t)
+	config := kapi.Config{Addrs: []string{p.first.Addr().String()}, Dial: dialOpenPorts(&p.first, &p.second)}
+	conns := watchConns(&config)
+	c := must(config.Connect(t.Context()))
+	defer c.Close()
 	if _, err := c.Metadata(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -132,7 +134,7 @@ func TestAnyUsesAnotherBroker(t *testing.T) {
 	if _, err := kapi.Ask(t.Context(), c, kafka.NewApiVersionsRequest()); err == nil {
 		t.Error("got a response from a closed broker")
 	}
-	eventually(t, "the client sees the disconnects", func() bool { return c.OpenConnections() == 0 })
+	eventually(t, "the client sees the disconnects", conns.allClosed)
 	_, err := c.Any(t.Context())
 	for _, s := range []*kapi.Server{&p.first, &p.second} {
 		if err == nil || !strings.Contains(err.Error(), s.Addr().String()) {
@@ -144,63 +146,63 @@ func TestAnyUsesAnotherBroker(t *testing.T) {
 // Brokers close idle connections, so Any must replace a connection that was
 // idle for long.
 func TestIdle(t *testing.T) {
-	_, c := startPair(t)
-	used, err := c.Any(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		c := newNetwork().connect(t, 0)
+		used, err := c.Any(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
 
-	used.MakeIdle(5 * time.Minute)
-	if again, err := c.Any(t.Context()); again != used || err != nil {
-		t.Errorf("after five minutes: got a new connection or the error %v, want the same connection", err)
-	}
+		time.Sleep(5 * time.Minute)
+		if again, err := c.Any(t.Context()); again != used || err != nil {
+			t.Errorf("after five minutes: got a new connection or the error %v, want the same connection", err)
+		}
 
-	used.MakeIdle(5 * time.Minute)
-	if again, err := c.Any(t.Context()); again == used || err != nil {
-		t.Errorf("after ten minutes: got the same connection or the error %v, want a new one", err)
-	}
+		time.Sleep(5 * time.Minute)
+		if again, err := c.Any(t.Context()); again == used || err != nil {
+			t.Errorf("after ten minutes: got the same connection or the error %v, want a new one", err)
+		}
+	})
 }
 
 // Close must not close an idle connection again that was replaced before.
 func TestCloseAfterIdle(t *testing.T) {
-	p, c := startPair(t)
-	used, err := c.Any(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		n := newNetwork()
+		c := n.bootstrap(t, "memory:0")
+		must(c.Any(t.Context()))
 
-	used.MakeIdle(10 * time.Minute)
-	p.first.Close()
-	if _, err := c.Any(t.Context()); err == nil {
-		t.Error("connected to a closed broker")
-	}
+		time.Sleep(10 * time.Minute)
+		n.down[0].Store(true)
+		if _, err := c.Any(t.Context()); err == nil {
+			t.Error("connected to a closed broker")
+		}
 
-	if err := c.Close(); err != nil {
-		t.Error(err)
-	}
+		if err := c.Close(); err != nil {
+			t.Error(err)
+		}
+	})
 }
 
 // A new connection must also close the idle connections to other brokers.
 func TestIdleBrokersAreClosed(t *testing.T) {
-	_, c := startPair(t)
-	second, err := c.Broker(t.Context(), 2)
-	if err != nil {
-		t.Fatal(err)
-	}
-	first, err := c.Any(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		c := newNetwork().connect(t, 0)
+		second, err := c.Broker(t.Context(), 2)
+		if err != nil {
+			t.Fatal(err)
+		}
+		must(c.Any(t.Context()))
 
-	first.MakeIdle(10 * time.Minute)
-	second.MakeIdle(10 * time.Minute)
-	if _, err := c.Any(t.Context()); err != nil {
-		t.Fatal(err)
-	}
+		time.Sleep(10 * time.Minute)
+		if _, err := c.Any(t.Context()); err != nil {
+			t.Fatal(err)
+		}
 
-	if err := second.SetDeadline(time.Time{}); !errors.Is(err, net.ErrClosed) {
-		t.Errorf("the connection to the second broker is still open (error %v)", err)
-	}
+		if err := second.SetDeadline(time.Time{}); !errors.Is(err, io.ErrClosedPipe) {
+			t.Errorf("the connection to the second broker is still open (error %v)", err)
+		}
+	})
 }
 
 // The time for a Metadata response with very many brokers must be proportional

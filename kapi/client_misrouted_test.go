@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
@@ -49,10 +48,7 @@ func (m *move) start(t *testing.T) *kapi.Cluster {
 	}
 
 	for _, s := range []*kapi.Server{&m.second, &m.old} {
-		if err := s.Start("127.0.0.1:0"); err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup(func() { s.Close() })
+		launch(t, s)
 	}
 	return start(t, &m.first)
 }
@@ -105,18 +101,28 @@ func TestMisrouted(t *testing.T) {
 // After REBOOTSTRAP_REQUIRED, the metadata must come from the addresses of the
 // configuration. Other brokers may belong to another cluster.
 func TestMisroutedMetadata(t *testing.T) {
-	var m move
-	c := m.start(t)
-	var outdated kapi.Server
-	describePair(&outdated, func() *kapi.Server { return &m.old })
-	if err := outdated.Start("127.0.0.1:0"); err != nil {
-		t.Fatal(err)
-	}
-	defer outdated.Close()
-	c.Use(outdated.Addr().String())
+	n := newNetwork()
+	var misrouted atomic.Int32
+	on(n, func(node int32, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
+		resp.ClusterId = kwire.StringOf("cluster")
+		resp.Brokers = []kafka.MetadataResponseBroker{{NodeId: 0, Host: "memory"}, {NodeId: 1, Host: "memory", Port: 1}}
+		switch {
+		case node == 1: // it is outdated
+			resp.Brokers = append(resp.Brokers, kafka.MetadataResponseBroker{NodeId: 2, Host: "memory", Port: 2})
+		case misrouted.Load() > 0:
+			resp.Brokers = append(resp.Brokers, kafka.MetadataResponseBroker{NodeId: 2, Host: "moved"})
+		}
+		return nil
+	})
+	kapi.Handle(&n.brokers[2], func(*header, *kafka.ApiVersionsRequest, *kafka.ApiVersionsResponse) error {
+		misrouted.Add(1)
+		return kerror.RebootstrapRequired.Err()
+	})
+	c := n.bootstrap(t, "memory:0")
+	n.leave(t, c, 0)
 
-	if _, err := c.Broker(t.Context(), 2); err != nil {
-		t.Error(err)
+	if _, err := c.Broker(t.Context(), 2); err != nil || misrouted.Load() != 1 {
+		t.Errorf("got error %v after %d connections to the old address, want none after one", err, misrouted.Load())
 	}
 }
 
@@ -142,7 +148,7 @@ func TestSharedAddress(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	conn.MakeIdle(10 * time.Minute)
+	conn.Close()
 	if again, err := c.Broker(t.Context(), 2); err != nil || again == conn {
 		t.Errorf("got the old connection or error %v, want a new connection", err)
 	}

@@ -52,7 +52,6 @@ var errRefused = errors.New("connection refused")
 
 // onHost runs f on a fake clock, with a host that leads to l.
 func onHost(t *testing.T, f func(t *testing.T, h *host, l *fakeLeader)) {
-	kapi.UseRealDelays(t)
 	synctest.Test(t, func(t *testing.T) {
 		t.Cleanup(func() { time.Sleep(time.Hour) }) // lets the servers finish
 		l := newFakeLeader()

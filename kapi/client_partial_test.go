@@ -127,6 +127,10 @@ func (r *olderResponse) Info() kwire.Info {
 	return info
 }
 
+type newerRequest struct{ kafka.HeartbeatRequest }
+
+func (*newerRequest) NewResponse() *olderResponse { return new(olderResponse) }
+
 func TestVersionMustExistInResponse(t *testing.T) {
 	n := newNetwork()
 	var version atomic.Int32
@@ -135,7 +139,7 @@ func TestVersionMustExistInResponse(t *testing.T) {
 		return nil
 	})
 
-	must(n.connect(t, 0).AskAny(t.Context(), kafka.NewHeartbeatRequest(), new(olderResponse)))
+	must(kapi.Ask(t.Context(), n.connect(t, 0), new(newerRequest)))
 
 	if got := version.Load(); got != 3 {
 		t.Errorf("sent version %d, want 3", got)
@@ -162,6 +166,17 @@ func TestShareAcquireModeNeedsVersion2(t *testing.T) {
 // A fieldless message stands for one from a schema that has renamed all fields.
 type fieldless struct{ kwire.Message }
 
+func (m *fieldless) NewResponse() kwire.Message { return responseTo(m) }
+
+// These requests have fieldless responses.
+type (
+	deleteGroupsRequest struct{ kafka.DeleteGroupsRequest }
+	listGroupsRequest   struct{ kafka.ListGroupsRequest }
+)
+
+func (r *deleteGroupsRequest) NewResponse() *fieldless { return &fieldless{responseTo(r)} }
+func (r *listGroupsRequest) NewResponse() *fieldless   { return &fieldless{responseTo(r)} }
+
 func TestRenamedFieldIsAnError(t *testing.T) {
 	c := newNetwork().connect(t, 0)
 	for api, field := range map[string]string{
@@ -175,14 +190,13 @@ func TestRenamedFieldIsAnError(t *testing.T) {
 		"DescribeTopicPartitions": "Cursor",
 	} {
 		req := kafka.NewMessage(api + "Request")
-		_, err := c.AskAny(t.Context(), &fieldless{req}, responseTo(req))
+		_, err := kapi.Ask(t.Context(), c, &fieldless{req})
 		wantErrorText(t, err, api+"Request cannot be routed because it has no field "+field+":")
 	}
 
-	for api, field := range map[string]string{"DeleteGroups": "Results", "ListGroups": "Groups.GroupId"} {
-		req := kafka.NewMessage(api + "Request")
-		_, err := c.AskAny(t.Context(), req, &fieldless{responseTo(req)})
-		wantErrorText(t, err, api+"Response cannot be routed because it has no field "+field+":")
+	for field, req := range map[string]kapi.Request[*fieldless]{"Results": new(deleteGroupsRequest), "Groups.GroupId": new(listGroupsRequest)} {
+		_, err := kapi.Ask(t.Context(), c, req)
+		wantErrorText(t, err, responseTo(req).Info().Name+" cannot be routed because it has no field "+field+":")
 	}
 
 	byValue := struct{ *kafka.HeartbeatRequest }{kafka.NewHeartbeatRequest()}

@@ -3,28 +3,24 @@ package kapi
 import (
 	"testing"
 
-	"github.com/kgen-go/kgen/kwire/records"
+	"github.com/kgen-go/kgen/kapi/internal/fixtures/batches"
 )
 
 // A server that stores batches as they arrive has the epochs that their writers have set.
 func TestPositionStaysSmallIfEpochsAlternate(t *testing.T) {
-	const batches = 10 * maxEpochs
+	const count = 10 * maxEpochs
 	var p position
-	for offset := range int64(batches) {
-		batch, err := records.Build(&records.BuilderOptions{BaseOffset: offset}, records.Record{})
-		if err != nil {
-			t.Fatal(err)
-		}
-		records.SetLeaderEpoch(batch, int32(offset%2))
+	for offset := range int64(count) {
+		batch := batches.One(offset, int32(offset%2), "")
 		p = p.upTo(offset).extend(route{}, batch)
 	}
 
 	if len(p.epochs) > maxEpochs {
 		t.Errorf("the position has %d entries, want at most %d", len(p.epochs), maxEpochs)
 	}
-	for offset := int64(1); offset <= batches; offset++ {
+	for offset := int64(1); offset <= count; offset++ {
 		got, want := p.upTo(offset).last().epoch, int32(offset-1)%2
-		if offset <= batches-maxEpochs {
+		if offset <= count-maxEpochs {
 			want = noEpoch
 		}
 		if got != want {

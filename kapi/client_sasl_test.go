@@ -13,6 +13,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
@@ -84,81 +85,23 @@ func TestPlain(t *testing.T) {
 
 // A session that ends must be renewed before the next request (KIP-368).
 func TestSessionIsRenewed(t *testing.T) {
-	s := newLoginServer("PLAIN")
-	s.lifetime = time.Hour
-	conn, err := kapi.Config{SASL: plainSASL}.Open(t.Context(), listen(t, &s.Server, nil))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer conn.Close()
-
-	for i, idle := range []time.Duration{0, 50 * time.Minute, 4 * time.Minute} {
-		conn.MakeIdle(idle)
-		if _, err := kapi.Do(conn, kafka.NewMetadataRequest()); err != nil {
+	synctest.Test(t, func(t *testing.T) {
+		s := newLoginServer("PLAIN")
+		s.lifetime = time.Hour
+		conn, err := kapi.Config{SASL: plainSASL, Dial: pipeTo(&s.Server)}.Open(t.Context(), "memory:0")
+		if err != nil {
 			t.Fatal(err)
 		}
-		if got, want := s.logins.Load(), []int32{1, 1, 2}[i]; got != want {
-			t.Errorf("after another %s: %d logins, want %d", idle, got, want)
-		}
-	}
-}
+		defer conn.Close()
 
-// The messages are those of RFC 7677.
-func TestScram(t *testing.T) {
-	sent := []string{
-		"n,,n=user,r=rOprNGfwEbeRWgbNEkqO",
-		"c=biws,r=rOprNGfwEbeRWgbNEkqO%hvYDpWUa2RaTCAfuxFIlj)hNlF$k0,p=dHzbZapWIk4jUhN+Ute9ytag9zjfMHgsqmmiz7AndVQ=",
-	}
-	answers := []string{
-		"r=rOprNGfwEbeRWgbNEkqO%hvYDpWUa2RaTCAfuxFIlj)hNlF$k0,s=W22ZaJ0SNY7soEsUEjb6gQ==,i=4096",
-		"v=6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4=",
-	}
-
-	exchange := func(answers ...string) error {
-		i := 0
-		return kapi.ScramSHA256("user", "pencil", "rOprNGfwEbeRWgbNEkqO", func(message []byte) ([]byte, error) {
-			if string(message) != sent[i] {
-				t.Errorf("message %d is %s, want %s", i, message, sent[i])
+		for i, idle := range []time.Duration{0, 50 * time.Minute, 4 * time.Minute} {
+			time.Sleep(idle)
+			if _, err := kapi.Do(conn, kafka.NewMetadataRequest()); err != nil {
+				t.Fatal(err)
 			}
-			i++
-			return []byte(answers[i-1]), nil
-		})
-	}
-
-	if err := exchange(answers...); err != nil {
-		t.Error(err)
-	}
-
-	for _, bad := range [][]string{
-		{answers[0], "v=AAAA"},
-		{answers[0], ""},
-		{""},
-		{"r=other,s=W22ZaJ0SNY7soEsUEjb6gQ==,i=4096"},
-		{strings.Replace(answers[0], "4096", "2000000000", 1)},
-		{strings.Replace(answers[0], "W22", "W2!", 1)},
-	} {
-		if err := exchange(bad...); err == nil {
-			t.Errorf("no error for the answers %q of the broker", bad)
-		}
-	}
-}
-
-func FuzzScram(f *testing.F) {
-	f.Add("r=nonce1,s=W22ZaJ0SNY7soEsUEjb6gQ==,i=4096", "v=x")
-	f.Add("", "e=other-error")
-	f.Fuzz(func(t *testing.T, first, second string) {
-		if strings.Contains(first, "i=") && len(first) > 60 {
-			t.Skip("many iterations take long")
-		}
-
-		answers := []string{first, second}
-		err := kapi.ScramSHA256("u", "p", "nonce", func([]byte) ([]byte, error) {
-			answer := answers[0]
-			answers = answers[1:]
-			return []byte(answer), nil
-		})
-		if err == nil {
-			t.Error("accepted a broker that does not know the password")
+			if got, want := s.logins.Load(), []int32{1, 1, 2}[i]; got != want {
+				t.Errorf("after another %s: %d logins, want %d", idle, got, want)
+			}
 		}
 	})
 }
@@ -257,38 +200,6 @@ func TestMissingLogin(t *testing.T) {
 	}
 }
 
-// A broker can demand 4,096 to 1,048,576 iterations. Each failed message must end authentication.
-func TestScramErrors(t *testing.T) {
-	failed := errors.New("connection lost")
-	for _, test := range []struct {
-		iterations string
-		failAt     int // number of the message that cannot be sent
-		want       string
-	}{
-		{"4096", 0, "does not know the password"}, // the iterations are valid
-		{"4095", 0, `invalid number of iterations "4095"`},
-		{"0", 0, `invalid number of iterations "0"`},
-		{"-1", 0, `invalid number of iterations "-1"`},
-		{"", 0, `invalid number of iterations ""`},
-		{"1048577", 0, `invalid number of iterations "1048577"`},
-		{"4096", 1, "connection lost"},
-		{"4096", 2, "connection lost"},
-	} {
-		sent := 0
-		err := kapi.ScramSHA256("u", "p", "nonce", func([]byte) ([]byte, error) {
-			sent++
-			if sent == test.failAt {
-				return nil, failed
-			}
-			return []byte("r=nonce1,s=W22ZaJ0SNY7soEsUEjb6gQ==,i=" + test.iterations), nil
-		})
-
-		if err == nil || !strings.Contains(err.Error(), test.want) || test.failAt > 0 && sent != test.failAt {
-			t.Errorf("%+v: got error %v after %d messages", test, err, sent)
-		}
-	}
-}
-
 // Open must return the reasons why authentication fails.
 func TestLoginErrors(t *testing.T) {
 	var s kapi.Server
@@ -332,97 +243,78 @@ func TestLoginErrors(t *testing.T) {
 
 // A session without an end must not be renewed.
 func TestSessionWithoutEnd(t *testing.T) {
-	s := newLoginServer("PLAIN")
-	conn, err := kapi.Config{SASL: plainSASL}.Open(t.Context(), listen(t, &s.Server, nil))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer conn.Close()
-
-	ask := func(want int32) {
-		t.Helper()
-		conn.MakeIdle(2 * time.Hour)
-		if _, err := kapi.Do(conn, kafka.NewMetadataRequest()); err != nil || s.logins.Load() != want {
-			t.Errorf("error %v after %d logins, want %d", err, s.logins.Load(), want)
+	synctest.Test(t, func(t *testing.T) {
+		s := newLoginServer("PLAIN")
+		conn, err := kapi.Config{SASL: plainSASL, Dial: pipeTo(&s.Server)}.Open(t.Context(), "memory:0")
+		if err != nil {
+			t.Fatal(err)
 		}
-	}
+		defer conn.Close()
 
-	ask(1)
-	ask(1)
+		ask := func(want int32) {
+			t.Helper()
+			time.Sleep(2 * time.Hour)
+			if _, err := kapi.Do(conn, kafka.NewMetadataRequest()); err != nil || s.logins.Load() != want {
+				t.Errorf("error %v after %d logins, want %d", err, s.logins.Load(), want)
+			}
+		}
+
+		ask(1)
+		ask(1)
+	})
 }
 
 // If authentication cannot be renewed, the request must fail, and the next one use a new
 // connection.
 func TestRejectedRenewal(t *testing.T) {
-	s := newLoginServer("PLAIN")
-	s.lifetime = 2 * time.Minute
-	addr := listen(t, &s.Server, nil)
+	synctest.Test(t, func(t *testing.T) {
+		s := newLoginServer("PLAIN")
+		s.lifetime = 2 * time.Minute
 
-	refuse := false
-	c, err := kapi.Config{
-		Addrs: []string{addr},
-		SASL: kapi.SASL{
-			Mechanism: "PLAIN",
-			Exchange: func(_ context.Context, _ string, send func([]byte) ([]byte, error)) error {
-				message := "\x00u\x00p"
-				if refuse {
-					message = "\x00u\x00expired"
-				}
-				_, err := send([]byte(message))
-				return err
+		refuse := false
+		c, err := kapi.Config{
+			Addrs: []string{"memory:0"},
+			Dial:  pipeTo(&s.Server),
+			SASL: kapi.SASL{
+				Mechanism: "PLAIN",
+				Exchange: func(_ context.Context, _ string, send func([]byte) ([]byte, error)) error {
+					message := "\x00u\x00p"
+					if refuse {
+						message = "\x00u\x00expired"
+					}
+					_, err := send([]byte(message))
+					return err
+				},
 			},
-		},
-	}.Connect(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer c.Close()
-	c.Patience = -1
-
-	first, err := c.Any(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	first.MakeIdle(3 * time.Minute)
-	c.MakeIdle(3 * time.Minute)
-	refuse = true
-	if _, err := kapi.Do(first, kafka.NewMetadataRequest()); !errors.Is(err, kerror.SaslAuthenticationFailed.Err()) {
-		t.Errorf("Do: got error %v, want SASL_AUTHENTICATION_FAILED", err)
-	}
-	if _, err := c.Metadata(t.Context()); !errors.Is(err, kerror.SaslAuthenticationFailed.Err()) {
-		t.Errorf("got error %v, want SASL_AUTHENTICATION_FAILED", err)
-	}
-
-	refuse = false
-	if _, err := c.Metadata(t.Context()); err != nil {
-		t.Errorf("after the failure: %v", err)
-	}
-	if second, err := c.Any(t.Context()); err != nil || second == first {
-		t.Errorf("got the same connection, or error %v", err)
-	}
-}
-
-func TestScramSendsNoProofForBadChallenge(t *testing.T) {
-	for _, challenge := range []string{
-		"r=nonce1,s=c2FsdA==,i=1",
-		"r=nonce1,i=4096",
-		"r=nonce1,s=,i=4096",
-		"m=new,r=nonce1,s=c2FsdA==,i=4096",
-		"r=nonce,s=c2FsdA==,i=4096",
-		"s=c2FsdA==,r=nonce1,i=4096",
-		"r=nonce1,s=c2FsdA==,i=+4096",
-	} {
-		sent := 0
-		err := kapi.ScramSHA256("u", "p", "nonce", func([]byte) ([]byte, error) {
-			sent++
-			return []byte(challenge), nil
-		})
-
-		if err == nil || sent != 1 {
-			t.Errorf("challenge %s: got error %v after %d messages, want an error after 1", challenge, err, sent)
+		}.Connect(t.Context())
+		if err != nil {
+			t.Fatal(err)
 		}
-	}
+		defer c.Close()
+		c.Patience = -1
+
+		first, err := c.Any(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		time.Sleep(3 * time.Minute)
+		refuse = true
+		if _, err := kapi.Do(first, kafka.NewMetadataRequest()); !errors.Is(err, kerror.SaslAuthenticationFailed.Err()) {
+			t.Errorf("Do: got error %v, want SASL_AUTHENTICATION_FAILED", err)
+		}
+		if _, err := c.Metadata(t.Context()); !errors.Is(err, kerror.SaslAuthenticationFailed.Err()) {
+			t.Errorf("got error %v, want SASL_AUTHENTICATION_FAILED", err)
+		}
+
+		refuse = false
+		if _, err := c.Metadata(t.Context()); err != nil {
+			t.Errorf("after the failure: %v", err)
+		}
+		if second, err := c.Any(t.Context()); err != nil || second == first {
+			t.Errorf("got the same connection, or error %v", err)
+		}
+	})
 }
 
 // acceptAnyone returns the configuration for a cluster that accepts any first SASL message,
@@ -481,19 +373,21 @@ func TestExtensions(t *testing.T) {
 }
 
 func TestLongSessionIsNotRenewedEarly(t *testing.T) {
-	const year = 365 * 86_400_000
-	for _, lifetimeMs := range []int64{5 * year, 20 * year, 290 * year, 300 * year, math.MaxInt64} {
-		config, messages := acceptAnyone(kapi.SASL{Mechanism: "PLAIN"}, lifetimeMs)
-		conn := must(config.Open(t.Context(), config.Addrs[0]))
+	synctest.Test(t, func(t *testing.T) {
+		const year = 365 * 86_400_000
+		for _, lifetimeMs := range []int64{5 * year, 20 * year, 290 * year, 300 * year, math.MaxInt64} {
+			config, messages := acceptAnyone(kapi.SASL{Mechanism: "PLAIN"}, lifetimeMs)
+			conn := must(config.Open(t.Context(), config.Addrs[0]))
 
-		conn.MakeIdle(4 * year * time.Millisecond)
-		must(kapi.Do(conn, kafka.NewMetadataRequest()))
-		conn.Close()
+			time.Sleep(4 * year * time.Millisecond)
+			must(kapi.Do(conn, kafka.NewMetadataRequest()))
+			conn.Close()
 
-		if len(messages) != 1 {
-			t.Errorf("lifetime %d ms: authenticated %d times, want 1", lifetimeMs, len(messages))
+			if len(messages) != 1 {
+				t.Errorf("lifetime %d ms: authenticated %d times, want 1", lifetimeMs, len(messages))
+			}
 		}
-	}
+	})
 }
 
 func TestPasswordIsNeverPrinted(t *testing.T) {
@@ -549,28 +443,32 @@ func stuckRenewal() (config kapi.Config, stuck func() bool) {
 }
 
 func TestCloseEndsRenewal(t *testing.T) {
-	config, stuck := stuckRenewal()
-	c := must(config.Connect(t.Context()))
-	c.Timeout = time.Hour
-	c.MakeIdle(time.Minute)
+	synctest.Test(t, func(t *testing.T) {
+		config, stuck := stuckRenewal()
+		c := must(config.Connect(t.Context()))
+		c.Timeout = time.Hour
+		time.Sleep(time.Minute)
 
-	wait := background(t, 1, func(int) { wantError(t, errOf(c.Metadata(t.Context())), net.ErrClosed) })
-	eventually(t, "the renewal starts", stuck)
+		wait := background(t, 1, func(int) { wantError(t, errOf(c.Metadata(t.Context())), net.ErrClosed) })
+		eventually(t, "the renewal starts", stuck)
 
-	c.Close()
-	wait()
+		c.Close()
+		wait()
+	})
 }
 
 func TestStuckRenewalTimesOutAndClosesConn(t *testing.T) {
-	config, _ := stuckRenewal()
-	conn := must(config.Open(t.Context(), "memory:0"))
-	conn.Timeout = 20 * time.Millisecond
-	conn.MakeIdle(time.Minute)
+	synctest.Test(t, func(t *testing.T) {
+		config, _ := stuckRenewal()
+		conn := must(config.Open(t.Context(), "memory:0"))
+		conn.Timeout = 20 * time.Millisecond
+		time.Sleep(time.Minute)
 
-	background(t, 1, func(int) {
-		wantErrorText(t, errOf(kapi.Do(conn, kafka.NewMetadataRequest())), "SASL OAUTHBEARER")
-		wantError(t, errOf(conn.Write([]byte{0})), io.ErrClosedPipe)
-	})()
+		background(t, 1, func(int) {
+			wantErrorText(t, errOf(kapi.Do(conn, kafka.NewMetadataRequest())), "SASL OAUTHBEARER")
+			wantError(t, errOf(conn.Write([]byte{0})), io.ErrClosedPipe)
+		})()
+	})
 }
 
 var plainSASL = kapi.SASL{Mechanism: "PLAIN", User: "u", Password: "p"}

@@ -1,6 +1,7 @@
 package kapi_test
 
 import (
+	"context"
 	"sync/atomic"
 	"testing"
 
@@ -45,6 +46,21 @@ func newLaterGroups(ids ...string) *laterGroups {
 	return req
 }
 
+// askAs also takes the requests above, which have the responses of those that they embed.
+func askAs(ctx context.Context, c *kapi.Cluster, req kwire.Message) (kwire.Message, error) {
+	switch req := req.(type) {
+	case *laterGroup:
+		return kapi.Ask(ctx, c, req)
+	case *laterGroups:
+		return kapi.Ask(ctx, c, req)
+	case *laterTransactions:
+		return kapi.Ask(ctx, c, req)
+	case *laterNoEntity:
+		return kapi.Ask(ctx, c, req)
+	}
+	return askAny(ctx, c, req)
+}
+
 func TestSetRoute(t *testing.T) {
 	transactions, noEntity := new(laterTransactions), new(laterNoEntity)
 	transactions.TransactionalIds, noEntity.GroupId = []string{"t1"}, "g1"
@@ -77,7 +93,7 @@ func TestSetRoute(t *testing.T) {
 			n.shift.Store(1)
 			var got []int32
 			for node := range int32(len(n.brokers)) {
-				kapi.HandleAny(&n.brokers[node], must(kafka.NewRequest(key)), must(kafka.NewResponse(key)),
+				handleAny(&n.brokers[node], must(kafka.NewRequest(key)),
 					func(_ *header, _, _ kwire.Message) error {
 						got = append(got, node)
 						return nil
@@ -86,7 +102,7 @@ func TestSetRoute(t *testing.T) {
 			c := n.connect(t, 0)
 
 			c.SetRoute(test.req, test.target)
-			_, err := c.AskAny(t.Context(), test.req, must(kafka.NewResponse(key)))
+			_, err := askAs(t.Context(), c, test.req)
 
 			if test.wantErr == "" {
 				wantError(t, err, nil)

@@ -52,10 +52,7 @@ func startTrio(t *testing.T, prepare func(node int32, s *kapi.Server)) *trio {
 	}
 
 	for i := range c.nodes {
-		if err := c.nodes[i].Start("127.0.0.1:0"); err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup(func() { c.nodes[i].Close() })
+		launch(t, &c.nodes[i])
 	}
 	c.Cluster = connect(t, &c.nodes[0], &c.nodes[1], &c.nodes[2])
 	return c

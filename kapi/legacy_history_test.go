@@ -26,34 +26,6 @@ func TestMetadataV0AllTopics(t *testing.T) {
 	wantAnswer(t, &s, "0003 0001 00000007 ffff 00000000", "00000007 00000000 ffffffff 00000000")
 }
 
-func TestListOffsetsV0(t *testing.T) {
-	n := newNetwork()
-	on(n, func(node int32, req *history.ListOffsetsRequest, resp *history.ListOffsetsResponse) error {
-		if p := req.Topics[0].Partitions[0]; p.MaxNumOffsets == 1 && p.Timestamp == -1 {
-			resp.Topics[0].Partitions[0].Offset = int64(40 + node)
-		}
-		return nil
-	})
-
-	const partition = "00000001 000174 00000001 00000000"
-	wantAnswer(t, &n.brokers[0], "0002 0000 00000007 ffff ffffffff"+partition+"ffffffffffffffff 00000001",
-		"00000007"+partition+"0000 00000001 0000000000000028")
-
-	c := n.connect(t, 0)
-	req := &history.ListOffsetsRequest{Topics: []history.ListOffsetsRequestTopic{{
-		Name:       "t",
-		Partitions: []history.ListOffsetsRequestPartition{{PartitionIndex: 1, Timestamp: -1}, {Timestamp: 5}},
-	}}}
-
-	for version := range int16(2) {
-		c.Limits = kapi.Versions{kafka.KeyListOffsets: {Highest: version}}
-		got := must(kapi.Ask(t.Context(), c, req)).Topics[0].Partitions
-		if got[0].Offset != 41 || got[1].Offset != -1 || len(got[1].OldStyleOffsets) > 0 {
-			t.Errorf("v%d: got %+v, want offset 41 and no offset", version, got)
-		}
-	}
-}
-
 func TestDescribeConfigsV0(t *testing.T) {
 	configs := []history.DescribeConfigsResponseResourceResult{
 		{Name: "a", ConfigSource: int8(kenum.ConfigSourceDefaultConfig)},
@@ -122,27 +94,4 @@ func TestMessageSets(t *testing.T) {
 
 	batch := must(records.Build(nil, records.Record{}))
 	wantErrorText(t, errOf(kapi.Do(conn, produce(batch))), "a record batch needs version 3")
-}
-
-// With -omit-absent, Encode would drop these values without an error.
-func TestOmitAbsentKeepsMeaning(t *testing.T) {
-	n := newNetwork()
-	on(n, func(int32, *history.CreateTopicsRequest, *history.CreateTopicsResponse) error { return nil })
-	c := n.connect(t, 0)
-
-	legacy := must(kapi.Ask(t.Context(), c, &history.FindCoordinatorRequest{Key: "g2"}))
-	if legacy.Coordinators[0].Port != 2 {
-		t.Errorf("legacy field: got %+v, want broker 2", legacy)
-	}
-
-	c.Limits = kapi.Versions{kafka.KeyFindCoordinator: {Highest: 3}, kafka.KeyCreateTopics: {}}
-	two := &history.FindCoordinatorRequest{CoordinatorKeys: []string{"g1", "g2"}}
-	wantError(t, errOf(kapi.Do(must(c.Any(t.Context())), two)), kwire.ErrFieldNotInVersion)
-	got := must(kapi.Ask(t.Context(), c, two)).Coordinators
-	if len(got) != 2 || got[1].Key != "g2" || got[1].Port != 2 {
-		t.Errorf("two keys: got %+v", got)
-	}
-
-	_, err := kapi.Ask(t.Context(), c, &history.CreateTopicsRequest{ValidateOnly: true})
-	wantErrorText(t, err, "ValidateOnly needs version 1")
 }

@@ -37,7 +37,7 @@ func TestClientAndServerWorkWithUnexportedFields(t *testing.T) {
 
 			requests := make(chan string, 1)
 			var s kapi.Server
-			kapi.HandleAny(&s, req, resp, func(_ *header, req, resp kwire.Message) error {
+			handleAny(&s, req, func(_ *header, req, resp kwire.Message) error {
 				requests <- kapi.Log(req).String()
 				setCode(resp, test.code, kerror.PolicyViolation)
 				return nil

@@ -41,6 +41,9 @@ var errHangUp = errors.New("hang up")
 
 func newNetwork() *network {
 	n := new(network)
+	for i := range n.brokers {
+		logOf(&n.brokers[i])
+	}
 	on(n, func(_ int32, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
 		resp.ControllerId = n.leader(0)
 		for node := range int32(3) {

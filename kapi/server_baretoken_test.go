@@ -77,7 +77,7 @@ func TestBareTokensReachEveryKindOfServer(t *testing.T) {
 			return err
 		},
 		"SCRAM-SHA-256": func(c *pipeClient, password string) error {
-			return kapi.ScramSHA256("alice", password, "nonce", c.exchangeBare)
+			return exchangeScram("alice", password, c.exchangeBare)
 		},
 	}
 	for kind, newServer := range servers {

@@ -52,7 +52,7 @@ func setCode(resp kwire.Message, path string, code kerror.Code) {
 // settingCodes returns a server whose handler for req sets the codes at paths to POLICY_VIOLATION.
 func settingCodes(t *testing.T, req, resp kwire.Message, paths ...string) *kapi.Server {
 	s := &kapi.Server{Log: func(err error) { t.Errorf("Log got %v", err) }}
-	kapi.HandleAny(s, req, resp, func(_ *header, _, resp kwire.Message) error {
+	handleAny(s, req, func(_ *header, _, resp kwire.Message) error {
 		for _, path := range paths {
 			setCode(resp, path, kerror.PolicyViolation)
 		}
@@ -125,7 +125,7 @@ func TestNoFailureArrivesAsSuccess(t *testing.T) {
 		if key != kafka.KeyApiVersions {
 			wantFailure(t, s, key, version, kerror.UnsupportedVersion, "no handler")
 		}
-		kapi.HandleAny(s, req, resp, func(*header, kwire.Message, kwire.Message) error { return kerror.PolicyViolation.Err() })
+		handleAny(s, req, func(*header, kwire.Message, kwire.Message) error { return kerror.PolicyViolation.Err() })
 		wantFailure(t, s, key, version, kerror.PolicyViolation, "returned")
 	})
 }

@@ -93,7 +93,7 @@ func TestNoHandlerServesAStranger(t *testing.T) {
 					continue
 				}
 				req := requestWithItems(key, versions.Highest)
-				kapi.HandleAny(s, req, must(kafka.NewResponse(key)), func(*header, kwire.Message, kwire.Message) error {
+				handleAny(s, req, func(*header, kwire.Message, kwire.Message) error {
 					t.Errorf("the handler for %v has run", key)
 					return nil
 				})

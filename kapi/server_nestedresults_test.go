@@ -58,7 +58,7 @@ func TestEmptiedResultIsLikeThatOfReturnedError(t *testing.T) {
 			receive := func(handler func(_ *header, _, resp kwire.Message) error) kwire.Message {
 				req, resp := requestWithItems(key, version), must(kafka.NewResponse(key))
 				var s kapi.Server
-				kapi.HandleAny(&s, req, resp, handler)
+				handleAny(&s, req, handler)
 				must(kafka.DecodeResponse(must(s.Answer(frameToAnswer(req, version)))[4:], resp, version))
 				kapi.NewForm(resp, version)
 				return resp

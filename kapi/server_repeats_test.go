@@ -36,11 +36,11 @@ func listsIn(v reflect.Value) (lists []reflect.Value) {
 }
 
 // isHandled reports whether req reaches a handler for the types of like. Otherwise it checks the refusal.
-func isHandled(t *testing.T, req kwire.Message, version int16, likeReq, likeResp kwire.Message) (isHandled bool) {
+func isHandled(t *testing.T, req kwire.Message, version int16, like kwire.Message) (isHandled bool) {
 	t.Helper()
 	s := new(kapi.Server)
 	logged := logOf(s)
-	kapi.HandleAny(s, likeReq, likeResp, func(*header, kwire.Message, kwire.Message) error {
+	handleAny(s, like, func(*header, kwire.Message, kwire.Message) error {
 		isHandled = true
 		return nil
 	})
@@ -69,7 +69,7 @@ func TestRequestThatDescribesMayNameAnItemTenTimes(t *testing.T) {
 	} {
 		refused := 0
 		forEachVersion(func(key kafka.Key, version int16) {
-			likeReq, likeResp := newMessage(fmt.Sprint(key, "Request")), newMessage(fmt.Sprint(key, "Response"))
+			likeReq := newMessage(fmt.Sprint(key, "Request"))
 			if !describes(key) || likeReq == nil || version > likeReq.Info().Highest {
 				return
 			}
@@ -83,7 +83,7 @@ func TestRequestThatDescribesMayNameAnItemTenTimes(t *testing.T) {
 						list.Set(reflect.Append(list, list.Index(0)))
 					}
 
-					if got := isHandled(t, req, version, likeReq, likeResp); got != (mentions == 10) {
+					if got := isHandled(t, req, version, likeReq); got != (mentions == 10) {
 						t.Errorf("package %s: a handler gets %v: %t", name, kreflect.Log(req), got)
 					} else if !got {
 						refused++
@@ -120,7 +120,7 @@ func TestWhatCountsAsARepeat(t *testing.T) {
 				req.Groups = append(req.Groups, test.group(i))
 			}
 
-			if got := isHandled(t, req, 9, req, req.NewResponse()); got != test.isHandled {
+			if got := isHandled(t, req, 9, req); got != test.isHandled {
 				t.Errorf("the handler gets the request: %t, want %t", got, test.isHandled)
 			}
 		})

@@ -6,15 +6,12 @@ import (
 	"hash/crc32"
 	"testing"
 
-	"github.com/kgen-go/kgen/kwire/records"
+	"github.com/kgen-go/kgen/kapi/internal/fixtures/batches"
 )
 
 // Whatever the data, SetNumbers must leave the CRC exactly as right or wrong as it was.
 func FuzzRawBatch(f *testing.F) {
-	batch, err := records.Build(nil, records.Record{Timestamp: 1, Value: []byte("a pear")})
-	if err != nil {
-		f.Fatal(err)
-	}
+	batch := batches.One(0, -1, "a pear")
 	f.Add(batch, int64(7))
 	f.Add(append(bytes.Clone(batch), batch[:HeaderSize]...), int64(-1))
 	f.Add(batch[:posMagic], int64(0))
