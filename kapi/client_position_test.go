@@ -3,7 +3,7 @@ package kapi
 import (
 	"testing"
 
-	"github.com/kgen-go/kgen/kapi/internal/fixtures/batches"
+	"github.com/kgen-go/kgen/kapi/internal/tests/batches"
 )
 
 // A server that stores batches as they arrive has the epochs that their writers have set.

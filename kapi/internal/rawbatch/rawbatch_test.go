@@ -6,7 +6,7 @@ import (
 	"hash/crc32"
 	"testing"
 
-	"github.com/kgen-go/kgen/kapi/internal/fixtures/batches"
+	"github.com/kgen-go/kgen/kapi/internal/tests/batches"
 )
 
 // Whatever the data, SetNumbers must leave the CRC exactly as right or wrong as it was.

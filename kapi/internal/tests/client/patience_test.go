@@ -1,0 +1,45 @@
+package client_test
+
+import (
+	"os"
+	"testing"
+	"time"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	. "github.com/kgen-go/kgen/kapi/internal/tests/kapitest"
+	"github.com/kgen-go/kgen/kerror"
+)
+
+func TestPatienceCoversOneSilenceAfterErrorCode(t *testing.T) {
+	const patience, timeout = 30 * time.Second, 30 * time.Second
+	for name, test := range map[string]struct {
+		silences int
+		want     error
+	}{
+		"one silence":     {silences: 1},
+		"lasting silence": {silences: 99, want: os.ErrDeadlineExceeded},
+	} {
+		t.Run(name, func(t *testing.T) {
+			onHost(t, func(t *testing.T, h *host, l *fakeLeader) {
+				onLeader(l, func(req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+					n := l.requests[kafka.KeyProduce]
+					if n > 1+test.silences {
+						return l.produce(req, resp)
+					}
+					if n > 1 {
+						h.goSilent()
+					}
+					return kerror.NotEnoughReplicas.Err()
+				})
+				start := time.Now()
+
+				_, err := h.connect(t, nil).Produce(t.Context(), "t", 0, batchOfValues("a"))
+
+				WantError(t, err, test.want)
+				if took := time.Since(start); took > patience+2*timeout {
+					t.Errorf("the call took %v", took)
+				}
+			})
+		})
+	}
+}

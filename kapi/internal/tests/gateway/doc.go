@@ -1,0 +1,2 @@
+// Package gateway tests kapi's Gateway through the public API.
+package gateway

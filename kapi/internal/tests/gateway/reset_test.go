@@ -1,0 +1,80 @@
+package gateway_test
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"io"
+	"net"
+	"testing"
+	"time"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
+	. "github.com/kgen-go/kgen/kapi/internal/tests/kapitest"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// A dyingConn returns err in place of the end of its input.
+type dyingConn struct {
+	net.Conn
+	err error
+}
+
+func (c dyingConn) Read(p []byte) (int, error) {
+	n, err := c.Conn.Read(p)
+	if err != nil {
+		err = c.err
+	}
+	return n, err
+}
+
+// brokerThatDies returns a dial function to a broker that reads one request, and then ends its connection with err.
+func brokerThatDies(err error) func(context.Context, string) (net.Conn, error) {
+	return func(context.Context, string) (net.Conn, error) {
+		near, far := net.Pipe()
+		go func() {
+			defer far.Close()
+			kwire.ReadFrame(far, nil, 1<<20)
+		}()
+		return dyingConn{near, err}, nil
+	}
+}
+
+// franz-go tries another broker after a network error, but takes an orderly end for a wrong configuration.
+func TestGatewayFailsNewConnectionAsItsBrokerDoes(t *testing.T) {
+	cert, pool := Certificate(t)
+	for name, c := range map[string]struct {
+		dial      func(context.Context, string) (net.Conn, error)
+		isOrderly bool
+	}{
+		"unreachable": {dial: func(context.Context, string) (net.Conn, error) { return nil, errors.New("connection refused") }},
+		"reset":       {dial: brokerThatDies(&net.OpError{Op: "read", Err: errors.New("connection reset by peer")})},
+		"orderly":     {dial: brokerThatDies(io.EOF), isOrderly: true},
+	} {
+		for transport, config := range map[string]*tls.Config{"TCP": nil, "TLS": {Certificates: []tls.Certificate{cert}}} {
+			t.Run(name+" over "+transport, func(t *testing.T) {
+				server := new(kapi.Server)
+				LogOf(server)
+				if err := server.Forward(kapi.Gateway{Addrs: []string{"memory:0"}, Dial: c.dial}); err != nil {
+					t.Fatal(err)
+				}
+				defer server.Close()
+				conn := Must(net.Dial("tcp", Listen(t, server, config)))
+				defer conn.Close()
+				conn.SetDeadline(time.Now().Add(time.Minute))
+				if config != nil {
+					conn = tls.Client(conn, &tls.Config{RootCAs: pool, ServerName: "127.0.0.1"})
+				}
+
+				Must(conn.Write(RequestFrameOf(kafka.NewApiVersionsRequest(), 0)))
+				_, err := conn.Read(make([]byte, 1))
+
+				var network *net.OpError
+				if isReset := errors.As(err, &network) && !network.Timeout(); c.isOrderly && err != io.EOF || !c.isOrderly && !isReset {
+					t.Errorf("the connection has ended with %v; want an orderly end: %v", err, c.isOrderly)
+				}
+			})
+		}
+	}
+}

@@ -1,0 +1,2 @@
+// Package server tests kapi's Server through the public API.
+package server

@@ -1,0 +1,16 @@
+package server_test
+
+import (
+	"testing"
+
+	. "github.com/kgen-go/kgen/kapi/internal/tests/kapitest"
+)
+
+func TestPackagesOfServer(t *testing.T) {
+	WithPrunedPackages(t, map[string]func(*testing.T){
+		"Server":                TestServer,
+		"Answer":                TestAnswer,
+		"FailureWithoutAcks":    TestFailureWithoutAcks,
+		"OldClientOfNewHandler": TestOldClientOfNewHandler,
+	})
+}
