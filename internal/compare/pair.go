@@ -71,7 +71,7 @@ func (p *pairing) matchIn(versions model.Versions) {
 		return sameStruct && a.Type.Kind == b.Type.Kind && shareVersion(a, b)
 	})
 	p.match(func(a, b *model.Field) bool {
-		return encoding(a.Type, false) == encoding(b.Type, false) && p.samePosition(a, b, versions)
+		return encoding(a.Type) == encoding(b.Type) && p.samePosition(a, b, versions)
 	})
 }
 

@@ -73,49 +73,25 @@ func TestInlineVersions(t *testing.T) {
 	}
 }
 
-func TestLayoutVersions(t *testing.T) {
-	for _, test := range []struct {
-		flexible model.Versions
-		want     bool
-		versions model.Versions
-	}{
-		{of(3, 5), true, of(3, 5)},
-		{of(3, 5), false, of(0, 2)},
-		{none, true, none},
-		{none, false, of(0, 5)},
-		{of(0, 5), false, none},
-		{of(0, 2), false, of(3, 5)},
-		{of(2, 3), false, of(0, 5)},
-	} {
-		if got := layoutVersions(test.flexible, test.want, of(0, 5)); got != test.versions {
-			t.Errorf("flexible %v, wantFlexible %v: got %v, want %v", test.flexible, test.want, got, test.versions)
-		}
-	}
-}
-
-// Types that can replace each other without changing the encoding must have the
-// same text. This can differ between classic and flexible versions.
-func TestEncoding(t *testing.T) {
+func TestOnlyTypesWithTheSameValuesShareAnEncoding(t *testing.T) {
 	of := func(kind model.Kind) model.Type { return model.Type{Kind: kind} }
 	array := func(elem model.Type) model.Type { return model.Type{Kind: model.Array, Elem: &elem} }
 
 	for _, test := range []struct {
-		a, b              model.Type
-		classic, flexible bool
+		a, b model.Type
+		want bool
 	}{
-		{of(model.Int32), of(model.Uint32), true, true},
-		{of(model.Int16), of(model.Uint16), true, true},
-		{of(model.Int16), of(model.Int32), false, false},
-		{of(model.String), of(model.Bytes), false, true}, // in classic versions, the length of a string has fewer bytes
-		{of(model.Records), of(model.Bytes), true, true},
-		{array(of(model.Int32)), array(of(model.Uint32)), true, true},
-		{array(of(model.Int32)), array(of(model.Int64)), false, false},
-		{array(of(model.Int32)), of(model.Int32), false, false},
+		{of(model.Int32), of(model.Uint32), false},
+		{of(model.Int16), of(model.Uint16), false},
+		{of(model.Int16), of(model.Int32), false},
+		{of(model.String), of(model.Bytes), false},
+		{of(model.Records), of(model.Bytes), true},
+		{array(of(model.Int32)), array(of(model.Int32)), true},
+		{array(of(model.Int32)), array(of(model.Uint32)), false},
+		{array(of(model.Int32)), of(model.Int32), false},
 	} {
-		for flexible, want := range map[bool]bool{false: test.classic, true: test.flexible} {
-			if got := encoding(test.a, flexible) == encoding(test.b, flexible); got != want {
-				t.Errorf("%s and %s, flexible %v: same encoding = %v", test.a, test.b, flexible, got)
-			}
+		if got := encoding(test.a) == encoding(test.b); got != test.want {
+			t.Errorf("%s and %s: same encoding = %v", test.a, test.b, got)
 		}
 	}
 }
