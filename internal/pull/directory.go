@@ -46,7 +46,7 @@ func readDirectory(path string) (*directory, error) {
 func (d *directory) recordError(err error) error {
 	if errors.Is(err, errConflict) {
 		return fmt.Errorf("cannot use %s: %w\ngit may have mixed two revisions, even in files without a conflict; "+
-			"abort, pull the same revision on both branches, and then merge them", printable.Line(d.join(recordName)), err)
+			"abort, pull the same revision on both branches, with the same -only, and then merge them", printable.Line(d.join(recordName)), err)
 	}
 
 	remedy := "restore the version that belongs to the schemas"

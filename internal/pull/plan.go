@@ -24,18 +24,22 @@ type plan struct {
 
 func newPlan(ctx context.Context, dir *directory, upstream *snapshot) (*plan, error) {
 	// For any other content, the files that were already replaced would pass for edits.
-	if pending := dir.record.pending; pending != "" && pending != upstream.record.content() {
-		commit, path, _ := strings.Cut(pending, " ")
+	old, next := dir.record, upstream.record
+	if old.pending != "" && (old.pending != next.content() || old.pendingOnly != next.Only) {
+		commit, path, _ := strings.Cut(old.pending, " ")
 		return nil, fmt.Errorf("a pull into %s was interrupted; first repeat that command, "+
-			"or pull its commit, %s, with the same -from and -path %s", printable.Line(dir.path), commit, path)
+			"or pull its commit, %s, with the same -from, %s and -path %s", printable.Line(dir.path), commit, old.pendingOnly.flag(), path)
 	}
 
 	p := &plan{
 		dir:      dir,
 		upstream: upstream,
-		result:   Result{Old: dir.record.Origin, New: upstream.record.Origin},
+		result:   Result{Old: old.Origin, New: next.Origin},
 		merged:   map[string]string{},
 		outcomes: map[string]outcome{},
+	}
+	if err := p.classifyOmitted(); err != nil {
+		return nil, err
 	}
 	diverged, blocking := p.classify()
 	if len(blocking) > 0 {

@@ -7,19 +7,25 @@ package pull
 //	path schemas
 //	revision v1.2.0
 //	commit 771b9576b00e...
+//	only Ping
 //
 //	file 5f0c1d7e9a3b2c48 PingRequest.json
 //
 // Users commit it, so every later kgen must read it. It depends only on the origin, so two
 // branches that pull the same revision merge cleanly, whatever they have edited.
 //
-// While a pull replaces files, the record also has the new commit and path, and for each merge the
-// checksum of the result and the versions that both sides have added:
+// The selection, if there is one, is one line next to the commit. So git reports a conflict if one
+// branch adds an API while another moves on, which would leave that API at the old revision.
+//
+// While a pull replaces files, the record also has the new commit, path and selection, and for each
+// merge the checksum of the result and the versions that both sides have added:
 //
 //	pending 0d4e2a91c3f7... schemas
+//	pending-only Ping,Pong
 //	merged 9b1f03c2d47ae685 none PingRequest.json
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -37,8 +43,9 @@ type record struct {
 	Origin
 	sums map[string]string // the checksum of each copy's base, by name
 
-	pending string             // the [Origin.content] of a pull that has begun to replace files
-	merges  map[string]outcome // of that pull, by name
+	pending     string             // the [Origin.content] of a pull that has begun to replace files
+	pendingOnly Selection          // of that pull
+	merges      map[string]outcome // of that pull, by name
 }
 
 func (r record) exists() bool { return r.Commit != "" }
@@ -74,10 +81,10 @@ func parseRecord(text string) (record, error) {
 	switch {
 	case !commitHash.MatchString(r.Commit):
 		return record{}, errors.New("it has no valid commit")
-	case (r.pending != "" || len(r.merges) > 0) && !commitHash.MatchString(pendingCommit):
+	case (r.pending != "" || r.pendingOnly != "" || len(r.merges) > 0) && !commitHash.MatchString(pendingCommit):
 		return record{}, errors.New("its pending commit is invalid")
 	}
-	return r, r.check()
+	return r, cmp.Or(r.check(), r.pendingOnly.check())
 }
 
 func (r *record) addLine(line string) error {
@@ -103,8 +110,12 @@ func (r *record) addLine(line string) error {
 		return set(&r.Revision)
 	case "commit":
 		return set(&r.Commit)
+	case "only":
+		return set((*string)(&r.Only))
 	case "pending":
 		return set(&r.pending)
+	case "pending-only":
+		return set((*string)(&r.pendingOnly))
 	case "file":
 		return r.addFile(value)
 	case "merged":
@@ -139,9 +150,15 @@ func (r record) format() string {
 	var b strings.Builder
 	b.WriteString("# Written by kgen pull. Commit this file.\n")
 	fmt.Fprintf(&b, "from %s\npath %s\nrevision %s\ncommit %s\n", r.From, r.Path, r.Revision, r.Commit)
+	if r.Only != "" {
+		fmt.Fprintf(&b, "only %s\n", r.Only)
+	}
 
 	if r.pending != "" {
 		fmt.Fprintf(&b, "pending %s\n", r.pending)
+	}
+	if r.pendingOnly != "" {
+		fmt.Fprintf(&b, "pending-only %s\n", r.pendingOnly)
 	}
 	for _, name := range slices.Sorted(maps.Keys(r.merges)) {
 		fmt.Fprintf(&b, "merged %s %s %s\n", r.merges[name].sum, r.merges[name].clash, name)

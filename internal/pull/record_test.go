@@ -74,6 +74,9 @@ func TestEditedRecord(t *testing.T) {
 		"conflict":       {"path", "<<<<<<< HEAD\npath", false},
 		"noChecksum":     {"file e", "file ", false},
 		"strayMerge":     {"file", "merged 0123456789abcdef none A.json\nfile", false},
+		"selection":      {"path", "only Ping,Pong\npath", true},
+		"oddSelection":   {"path", "only $(true)\npath", false},
+		"straySelection": {"path", "pending-only Ping\npath", false},
 		"bothSides":      {"path", "revision v2\npath", false},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -89,6 +92,7 @@ func TestEditedRecord(t *testing.T) {
 func FuzzParseRecord(f *testing.F) {
 	f.Add(storedRecord)
 	f.Add(storedRecord + "pending " + strings.Repeat("a", 64) + " schemas\nmerged 0123456789abcdef 3-4 A b.json\n")
+	f.Add(storedRecord + "only A,B\npending " + strings.Repeat("a", 40) + " schemas\npending-only A\n")
 	f.Fuzz(func(t *testing.T, text string) {
 		r, err := parseRecord(text)
 		if err != nil {

@@ -44,7 +44,7 @@ func (p *plan) steps() []step {
 		return steps
 	}
 	if old.exists() {
-		old.pending, old.merges = next.content(), p.outcomes
+		old.pending, old.pendingOnly, old.merges = next.content(), next.Only, p.outcomes
 		steps = slices.Insert(steps, 0, step{name: recordName, text: old.format()})
 	}
 	return append(steps, step{name: recordName, text: next.format()})
