@@ -29,6 +29,17 @@ func TestStoredRecord(t *testing.T) {
 	}
 }
 
+func TestStoredSelection(t *testing.T) {
+	stored := strings.Replace(storedRecord, "\n\n", "\nonly Ping,Pong\n\n", 1)
+
+	r, err := parseRecord(stored)
+
+	check(t, err)
+	if r.Only != "Ping,Pong" || r.format() != stored {
+		t.Errorf("got the selection %q and the record:\n%s", r.Only, r.format())
+	}
+}
+
 func TestWhatCountsAsAnEdit(t *testing.T) {
 	for name, tt := range map[string]struct {
 		text   string
