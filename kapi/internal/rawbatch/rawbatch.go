@@ -8,34 +8,57 @@ import (
 // The positions of the fields in a batch.
 const (
 	posLength          = 8
-	PosLeaderEpoch     = 12 // the length counts from here
+	posLeaderEpoch     = 12 // the length counts from here
 	posMagic           = 16
-	PosCRC             = 17
+	posCRC             = 17
 	posAttributes      = 21 // the CRC covers the batch from here
 	posLastOffsetDelta = 23
-	PosProducerID      = 43
-	PosProducerEpoch   = 51
-	PosSequence        = 53
+	posProducerID      = 43
+	posProducerEpoch   = 51
+	posSequence        = 53
 	posCount           = 57
 	HeaderSize         = 61
 )
 
-// A Batch is data that starts with an encoded batch. All methods but HasHeader, IsComplete and
-// IsFollowed need a header.
+// A Batch is data that starts with an encoded batch. The methods that return a field need a header.
 type Batch []byte
 
 func (b Batch) HasHeader() bool { return len(b) >= HeaderSize && b[posMagic] == 2 }
 
 // IsFollowed reports whether the data continues after the batch, or the message of a message set.
-func (b Batch) IsFollowed() bool { return len(b) > PosLeaderEpoch && b.Size() < int64(len(b)) }
+func (b Batch) IsFollowed() bool { return b.FirstSize() < len(b) }
 
-func (b Batch) Int32At(pos int) int32 { return int32(binary.BigEndian.Uint32(b[pos:])) }
-func (b Batch) Int64At(pos int) int64 { return int64(binary.BigEndian.Uint64(b[pos:])) }
+func (b Batch) int32At(pos int) int32 { return int32(binary.BigEndian.Uint32(b[pos:])) }
+func (b Batch) int64At(pos int) int64 { return int64(binary.BigEndian.Uint64(b[pos:])) }
 
-func (b Batch) Size() int64        { return PosLeaderEpoch + int64(uint32(b.Int32At(posLength))) }
-func (b Batch) LeaderEpoch() int32 { return b.Int32At(PosLeaderEpoch) }
-func (b Batch) Count() int32       { return b.Int32At(posCount) }
-func (b Batch) NextOffset() int64  { return b.Int64At(0) + int64(b.Int32At(posLastOffsetDelta)) + 1 }
+func (b Batch) Size() int64        { return posLeaderEpoch + int64(uint32(b.int32At(posLength))) }
+func (b Batch) LeaderEpoch() int32 { return b.int32At(posLeaderEpoch) }
+func (b Batch) Checksum() int32    { return b.int32At(posCRC) }
+func (b Batch) Count() int32       { return b.int32At(posCount) }
+func (b Batch) NextOffset() int64  { return b.int64At(0) + int64(b.int32At(posLastOffsetDelta)) + 1 }
+
+// FirstSize returns the size of the first batch in any format, or that of b if the batch is incomplete.
+func (b Batch) FirstSize() int {
+	if len(b) < posLeaderEpoch { // the length ends there
+		return len(b)
+	}
+	return int(min(b.Size(), int64(len(b))))
+}
+
+// HasSequence reports whether an idempotent producer has numbered the batch. It reads only the header, even
+// if the rest is corrupt. The marker of a transaction has a producer ID, but no number.
+func (b Batch) HasSequence() bool {
+	return b.HasHeader() && b.int64At(posProducerID) >= 0 && b.int32At(posSequence) >= 0
+}
+
+// Numbers returns the producer and the base sequence.
+func (b Batch) Numbers() Numbers {
+	return Numbers{
+		ProducerID: b.int64At(posProducerID),
+		Epoch:      int16(binary.BigEndian.Uint16(b[posProducerEpoch:])),
+		Sequence:   b.int32At(posSequence),
+	}
+}
 
 // IsComplete reports whether b starts with a whole batch.
 func (b Batch) IsComplete() bool {
@@ -50,23 +73,23 @@ func (b Batch) NeedsNumbers() bool {
 	if !b.HasHeader() || b[posAttributes+1]&transactional != 0 {
 		return false
 	}
-	return b.Int64At(PosProducerID) < 0 || b.LeaderEpoch() >= 0
+	return b.int64At(posProducerID) < 0 || b.LeaderEpoch() >= 0
 }
 
 // SetNumbers gives b a producer and a base sequence, and the base offset that brokers require.
 // It adjusts the CRC without reading the records, so a corrupt batch stays corrupt.
 func (b Batch) SetNumbers(n Numbers) {
-	numbers := b[PosProducerID:posCount]
+	numbers := b[posProducerID:posCount]
 	before := crc32.Checksum(numbers, castagnoli())
 
 	binary.BigEndian.PutUint64(b, 0)
-	binary.BigEndian.PutUint32(b[PosLeaderEpoch:], 0) // for NeedsNumbers, if a server stores the batch as it is
-	binary.BigEndian.PutUint64(b[PosProducerID:], uint64(n.ProducerID))
-	binary.BigEndian.PutUint16(b[PosProducerEpoch:], uint16(n.Epoch))
-	binary.BigEndian.PutUint32(b[PosSequence:], uint32(n.Sequence))
+	binary.BigEndian.PutUint32(b[posLeaderEpoch:], 0) // for NeedsNumbers, if a server stores the batch as it is
+	binary.BigEndian.PutUint64(b[posProducerID:], uint64(n.ProducerID))
+	binary.BigEndian.PutUint16(b[posProducerEpoch:], uint16(n.Epoch))
+	binary.BigEndian.PutUint32(b[posSequence:], uint32(n.Sequence))
 
 	change := shiftCRC(before^crc32.Checksum(numbers, castagnoli()), len(b)-posCount)
-	binary.BigEndian.PutUint32(b[PosCRC:], binary.BigEndian.Uint32(b[PosCRC:])^change)
+	binary.BigEndian.PutUint32(b[posCRC:], binary.BigEndian.Uint32(b[posCRC:])^change)
 }
 
 // This file supplies the numbers by which a broker recognizes a batch that Produce sends again.

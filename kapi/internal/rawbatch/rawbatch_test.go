@@ -17,7 +17,7 @@ func FuzzRawBatch(f *testing.F) {
 	f.Add(batch[:posMagic], int64(0))
 
 	crcError := func(b []byte) uint32 {
-		return binary.BigEndian.Uint32(b[PosCRC:]) ^ crc32.Checksum(b[posAttributes:], castagnoli())
+		return binary.BigEndian.Uint32(b[posCRC:]) ^ crc32.Checksum(b[posAttributes:], castagnoli())
 	}
 	f.Fuzz(func(t *testing.T, data []byte, id int64) {
 		b := Batch(bytes.Clone(data))

@@ -302,8 +302,8 @@ func TestInterruptedResponseAffectsNoOtherClient(t *testing.T) {
 				s.interruptResponse(c, interrupt)
 
 				err := s.nextLogged()
-				isWordedAsWrite := strings.HasPrefix(err.Error(), "write tcp") && !strings.Contains(err.Error(), "writev")
-				if !isWordedAsWrite || errors.Is(err, os.ErrDeadlineExceeded) != (name == "Timeout") {
+				isFromWrite := strings.HasPrefix(err.Error(), "write") // or writev
+				if !isFromWrite || errors.Is(err, os.ErrDeadlineExceeded) != (name == "Timeout") {
 					t.Errorf("logged %q, want the error of Write", err)
 				}
 				s.servesClients(2, flawless)

@@ -1,9 +1,9 @@
-// Package outgoing encodes the frames that a server or a gateway sends, and writes them with as few
+// Package outframe encodes the frames that a server or a gateway sends, and writes them with as few
 // copies as is safe.
 //
 // It owns the buffers that connections share for that. It reads messages without changing them, and
 // touches a connection only to write to it.
-package outgoing
+package outframe
 
 import (
 	"bufio"

@@ -1,4 +1,4 @@
-package outgoing
+package outframe
 
 import (
 	"bytes"

@@ -1,4 +1,4 @@
-package kapi
+package connstate
 
 import (
 	"io"
@@ -12,13 +12,13 @@ const lingerTime = 500 * time.Millisecond
 // discardTime is how long a shutdown reads from a busy connection that has no CloseWrite.
 const discardTime = 5 * time.Millisecond
 
-// linger protects the last response before a shutdown. Closing a socket that has unread
+// Linger protects the last response before a shutdown. Closing a socket that has unread
 // requests would reset the connection and discard the data in transit.
 //
 // Without CloseWrite, nothing tells the client to close its side, so a wait would delay every
-// shutdown by lingerTime. So linger only discards the requests that a busy client has already
+// shutdown by lingerTime. So Linger only discards the requests that a busy client has already
 // sent. A later request can still reset the connection.
-func (c *serverConn) linger() {
+func (c *Conn) Linger(lastWasAcks0 bool) {
 	c.mu.Lock()
 	draining, wasBusy := c.draining, c.cutShort || c.active
 	c.mu.Unlock()
@@ -28,21 +28,21 @@ func (c *serverConn) linger() {
 
 	if conn, canHalfClose := c.conn.(interface{ CloseWrite() error }); canHalfClose {
 		conn.CloseWrite()
-		if wait := c.timeToLinger(); wait > 0 {
+		if wait := c.timeToLinger(lastWasAcks0); wait > 0 {
 			c.discardInput(wait)
 		}
 	} else if wasBusy && hasTCPAddr(c.conn) {
 		// A wrapper may ignore the deadline, or replace it for each read.
-		timer := time.AfterFunc(2*discardTime, c.finish)
+		timer := time.AfterFunc(2*discardTime, c.Close)
 		defer timer.Stop()
 		c.discardInput(discardTime)
 	}
 }
 
 // timeToLinger shortens the wait for a producer with Acks 0, which may not read, and then keeps
-// writing records that linger would discard. An earlier response still gets lingerTime in all.
-func (c *serverConn) timeToLinger() time.Duration {
-	if !c.lastWasAcks0.Load() {
+// writing records that Linger would discard. An earlier response still gets lingerTime in all.
+func (c *Conn) timeToLinger(lastWasAcks0 bool) time.Duration {
+	if !lastWasAcks0 {
 		return lingerTime
 	}
 	return lingerTime - time.Since(c.respondedAt)
@@ -53,7 +53,7 @@ func hasTCPAddr(conn net.Conn) bool {
 	return isTCP
 }
 
-func (c *serverConn) discardInput(limit time.Duration) {
+func (c *Conn) discardInput(limit time.Duration) {
 	if err := c.conn.SetReadDeadline(time.Now().Add(limit)); err == nil {
 		io.Copy(io.Discard, c.conn)
 	}

@@ -1,0 +1,81 @@
+package resend
+
+import "slices"
+
+// maxReceipts is the batches that a producer may have in flight for a partition.
+const maxReceipts = 5
+
+// A storedBatch is one that a handler has acknowledged.
+type storedBatch struct {
+	ID
+	Receipt
+}
+
+func (b storedBatch) isSameAs(other storedBatch) bool { return b.ID == other.ID }
+
+// A sourceState is what the server knows about a producer in a partition. Connections are numbered by age.
+type sourceState struct {
+	stored         []storedBatch // oldest first
+	acknowledgedOn uint64        // the connection of the last one
+	newest         uint64        // the newest connection on which a batch has arrived
+	fenced         uint64        // the server's newest connection when the last one's epoch got its first receipt
+
+	running   int    // the batches that handlers have
+	runningOn uint64 // their connection
+	latest    ID     // the last of them
+}
+
+// add takes a batch that has arrived on conn, and the number of the server's newest connection.
+func (s *sourceState) add(b storedBatch, conn, accepted uint64) {
+	s.acknowledgedOn = conn
+	if n := len(s.stored); n > 0 && !b.follows(s.stored[n-1].ID) {
+		if i := slices.IndexFunc(s.stored, b.isSameAs); i >= 0 { // its handler has called Restore
+			s.stored[i] = b
+			return
+		}
+	}
+
+	if len(s.stored) == 0 || s.stored[len(s.stored)-1].Epoch < b.Epoch {
+		s.fenced = accepted
+	}
+	if len(s.stored) == maxReceipts {
+		s.stored = s.stored[:copy(s.stored, s.stored[1:])]
+	}
+	s.stored = append(s.stored, b)
+}
+
+// A batchState says what to do with a batch that has just arrived.
+type batchState int
+
+const (
+	batchIsNew        batchState = iota
+	batchMustWait                // a handler may have it, or one that must precede it
+	batchIsResent                // it has a receipt
+	batchIsSuperseded            // it may be stored, but its receipt is gone; or its producer has given it up
+	batchSkipsAhead              // it leaves a gap, and is the first on its connection
+)
+
+func (s *sourceState) judge(b ID, conn uint64) (batchState, *Receipt) {
+	if s.running > 0 && (conn != s.runningOn || !b.follows(s.latest)) {
+		return batchMustWait, nil
+	}
+	for i := range s.stored {
+		if s.stored[i].ID == b {
+			return batchIsResent, &s.stored[i].Receipt
+		}
+	}
+	if len(s.stored) == 0 {
+		return batchIsNew, nil
+	}
+
+	switch last := s.stored[len(s.stored)-1].ID; {
+	case conn < s.acknowledgedOn && !b.follows(last),
+		conn < s.newest && s.running == 0 && b.leavesGapAfter(last), // its producer is resending the earlier ones
+		conn != s.acknowledgedOn && conn <= s.fenced && b.Epoch < last.Epoch:
+		return batchIsSuperseded, nil
+	case conn > s.newest && b.leavesGapAfter(last):
+		// franz-go can start a connection with a later batch. If another node has those in between, the resend is served.
+		return batchSkipsAhead, nil
+	}
+	return batchIsNew, nil
+}

@@ -1,5 +1,0 @@
-//go:build !race
-
-package kapi
-
-const raceDetector = false
