@@ -8,7 +8,13 @@ import (
 )
 
 // BenchmarkFlushes counts the batches in a flush of 100 ms, with and without kapi.Later.
-// No write fails.
+// No write fails. One idempotent producer sends with its default batching, and the storage runs one flush
+// at a time, which takes all waiting batches. librdkafka gains nothing on one busy partition, because it
+// sends no further batch while five of that partition's records are in flight.
+//
+// interop/bench/README.md has the medians of three runs of this command in conformance:
+//
+//	go test ./slowstorage -run '^$' -bench Flushes
 func BenchmarkFlushes(b *testing.B) {
 	loads := []struct {
 		name string

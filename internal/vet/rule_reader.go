@@ -16,7 +16,9 @@ import (
 //		}
 //	}
 //
-// It misses a reader that a named function makes, because it does not follow calls.
+// It misses a reader that a named function makes, because it does not follow calls. It also misses one that is
+// made for each records.Scan, and one whose topic or partition is the result of a call. If a polling loop contains
+// a loop over partitions, it misses the reader if the polling loop declares a variable or gets the partitions anew.
 
 // checkReader reports call if it makes a reader for one Fetch, and can run again for the same partition.
 func (c *checker) checkReader(call *ast.CallExpr) {

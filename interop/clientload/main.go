@@ -1,6 +1,18 @@
 // Clientload measures kapi's client beside franz-go: under overload, with a broker that changes, under a
 // steady load, on a slow link, with canceled calls, and its CPU time. It prints the tables of "Clients"
-// in docs/reference/performance.md.
+// in docs/reference/performance.md and interop/bench/README.md.
+//
+// The broker serves one request of a connection at a time, as Kafka does. Each call sends one Produce
+// request, unless its row names another API. Apart from overload, the loads are these:
+//
+//   - The broker changes after kapi has learned to pipeline. It responds at once, with a round trip of
+//     100 ms, until it applies a quota or slows down. A call gives up after a second.
+//   - The steady load fits its deadlines, if a call waits 400 ms for one of kapi's 16 connections.
+//     franz-go uses one connection, which cannot carry it.
+//   - On the slow link, both clients pipeline. kapi's connections gain if requests take time at the broker.
+//   - Calls are canceled on a link with a round trip of 20 ms. kapi keeps each connection, but opens a
+//     few more, because each stays busy until its discarded response arrives.
+//   - CPU times are the medians of the passes. With -base, it also measures another checkout of kgen.
 //
 //	go run ./clientload [-only TABLE,...] [-base CHECKOUT]
 package main

@@ -24,7 +24,7 @@ func TestAPIDiffWantsAnUpgradeStepForEachBreak(t *testing.T) {
 		"bin/apidiff":                            listedAPIDiff,
 		"kgen/internal/tools/release/apidiff.sh": string(script),
 		"kgen/go.mod":                            "module example.com/kgen\n",
-		"kgen/CHANGELOG.md":                      "Serve is new.\n",
+		"kgen/docs/upgrading.md":                 "Serve is new.\n",
 		"kgen/api":                               "./kapi.Dial\n./kapi.(*Server).Serve\n./examples/proxy.New\n./examples/fakebroker.New\n",
 	}
 	const setUp = `cd kgen; git init -q; exec 2>&1
@@ -41,8 +41,8 @@ commit
 		{"no_tag", "remove Serve", "no earlier release", false},
 		{"no_break", "git tag v0.1.0; commit", "every incompatible change since v0.1.0", false},
 		{"break", "git tag v0.1.0; remove Serve", "- ./kapi.(*Server).Serve: removed", true},
-		{"break_with_step", "git tag v0.1.0; echo 'Replace `Server.Serve`.' >>CHANGELOG.md; remove Serve", "since v0.1.0", false},
-		{"step_for_longer_name", "git tag v0.1.0; echo 'Replace Dialer.' >>CHANGELOG.md; remove Dial", "kapi.Dial: removed", true},
+		{"break_with_step", "git tag v0.1.0; echo 'Replace `Server.Serve`.' >>docs/upgrading.md; remove Serve", "since v0.1.0", false},
+		{"step_for_longer_name", "git tag v0.1.0; echo 'Replace Dialer.' >>docs/upgrading.md; remove Dial", "kapi.Dial: removed", true},
 		{"new_tag", "git tag v0.1.0; remove Serve; git tag v0.2.0", "programs that use v0.1.0", true},
 		{"last_tag", "git tag v0.9.0; remove Serve; git tag v0.10.0; git tag v0.11.0-rc1; commit", "since v0.10.0", false},
 		{"example", "git tag v0.1.0; remove proxy", "since v0.1.0", false},

@@ -24,6 +24,9 @@ func TestConstants(t *testing.T) {
 		t.Errorf("the page has only %d limits, want 20 or more", len(rows))
 	}
 
+	settings := table(t, "Setting")
+	rows["MaxFrame"], rows["MaxElements"] = settings["`MaxFrame`"], settings["`MaxElements`"]
+
 	packages := map[string]*types.Package{}
 	for name, row := range rows {
 		stated, path, _ := strings.Cut(strings.TrimSuffix(row[0], " -->"), " <!-- ")

@@ -93,7 +93,15 @@ func TestServerSurvivesSmallFlood(t *testing.T) {
 	runTrials(t, small)
 }
 
-// With -v, it prints the figures for limits.md.
+// This command prints the figures for "The costliest clients" in interop/bench/README.md, which are from linux/amd64 with two cores:
+//
+//	KGEN_ALL=1 go test ./internal/suites/limits -v -run FullFlood -timeout 1h
+//
+// The server has a process of its own, with a limit of 2 GiB and Go's default settings for garbage
+// collection. Another client's small requests must be served meanwhile. The peak is what the Go runtime
+// has taken from the system, including garbage, and varies between runs. The handlers for Fetch and
+// ShareFetch serve all consumers from one log. The server responds to every request except in the case
+// shares, unless the machine is so busy that one request takes 30 seconds.
 func TestServerSurvivesFullFlood(t *testing.T) {
 	if os.Getenv("KGEN_ALL") != "1" || bits.UintSize < 64 {
 		t.Skip("make releasecheck runs this test, which takes minutes, 3 GiB and a 64-bit system")

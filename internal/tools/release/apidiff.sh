@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares the exported API in the working tree with that of the last release, and fails if it
-# has an incompatible change whose name is not in the lines that CHANGELOG.md has gained since.
+# has an incompatible change whose name is not in the lines that docs/upgrading.md has gained since.
 # make apidiff runs this script; its arguments are the command that starts apidiff.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
@@ -30,7 +30,7 @@ quietly() {
 module=$(awk '$1 == "module" { print $2 }' go.mod)
 (cd "$work/released" && quietly "${apidiff[@]}" -m -w "$work/api" "$module")
 quietly "${apidiff[@]}" -m -incompatible "$work/api" "$module" >"$work/changes"
-git diff --no-color --no-ext-diff "$last" -- CHANGELOG.md | sed -n 's/^+//p' >"$work/steps"
+git diff --no-color --no-ext-diff "$last" -- docs/upgrading.md | sed -n 's/^+//p' >"$work/steps"
 
 # A change looks like "- ./kapi.(*Server).Serve: removed", or "- package MODULE/kenum: removed".
 status=0
@@ -46,8 +46,8 @@ while read -r change; do
 done <"$work/changes"
 
 if [ $status = 0 ]; then
-	echo "apidiff: the changelog names every incompatible change since $last"
+	echo "apidiff: docs/upgrading.md names every incompatible change since $last"
 else
-	echo "apidiff: these changes break programs that use $last; undo them, or name each in an upgrade step in CHANGELOG.md" >&2
+	echo "apidiff: these changes break programs that use $last; undo them, or name each in an upgrade step in docs/upgrading.md" >&2
 fi
 exit $status

@@ -163,10 +163,11 @@ func run(args []string, progress io.Writer) error {
 		return nil
 	}
 	performance := filepath.Join(dir, "..", "docs", "reference", "performance.md")
+	readme := filepath.Join(dir, "bench", "README.md")
 	if o.traffic {
-		return publishTraffic(performance, res)
+		return publishTraffic(performance, readme, res)
 	}
-	return publish(performance, filepath.Join(dir, "bench", "README.md"), res)
+	return publish(performance, readme, res)
 }
 
 // goCommand runs the go command in dir and returns its output.

@@ -11,16 +11,16 @@ import (
 func headlineTables(res results) []*table {
 	return []*table{
 		trafficTable(res),
-		liveHeapTable(res),
 		pathTable(res, "consume", consume),
-		produceTable(res),
 	}
 }
 
 // secondaryTables returns the tables of bench/README.md, except those of single workloads.
 func secondaryTables(res results) []*table {
 	return []*table{
+		liveHeapTable(res),
 		pathTable(res, "consume with reuse", consumeReused),
+		produceTable(res),
 		pathTable(res, "check", check),
 		messagesTable(res, bothKmsg...),
 		unevenTable(res),
@@ -50,12 +50,16 @@ func publish(performance, readme string, res results) error {
 }
 
 // publishTraffic rewrites only the tables of recorded traffic, and their conditions.
-func publishTraffic(performance string, res results) error {
-	tables := []*table{trafficTable(res), liveHeapTable(res)}
-	if err := checkPublishable(res, tables...); err != nil {
+func publishTraffic(performance, readme string, res results) error {
+	traffic, liveHeap := trafficTable(res), liveHeapTable(res)
+	if err := checkPublishable(res, traffic, liveHeap); err != nil {
 		return err
 	}
-	return rewrite(performance, join(tables...)+trafficConditions(res))
+
+	if err := rewrite(performance, join(traffic)+trafficConditions(res)); err != nil {
+		return err
+	}
+	return rewrite(readme, join(liveHeap))
 }
 
 func checkPublishable(res results, tables ...*table) error {
