@@ -23,7 +23,7 @@ type API struct {
 	NeedsNode    bool           // the effect depends on the broker, which Ask cannot choose
 	ListsBrokers bool           // the response has the addresses of all brokers
 
-	// Retries; see retryAfter.
+	// Retries; see retry.After.
 	ReadOnly      bool                         // a request changes nothing
 	Repeatable    func(req reflect.Value) bool // whether a change is harmless to repeat; nil means never
 	AwaitsLeaders bool                         // a partition without a leader is retried briefly

@@ -10,14 +10,6 @@ import (
 // DefaultTimeout is how long a client waits for a response, unless the program says otherwise.
 const DefaultTimeout = 30 * time.Second
 
-// This file gives calls the connections of a broker. Requests are divided into lanes, and each lane
-// has MaxConnsPerBroker places, for connections in use and for dials. With a free place, a call gets an
-// idle connection or else a new one (client_pooldial.go). Without one, it goes behind requests of the same
-// API that are still in transit (client_pace.go), or else waits in the lane's line (client_line.go).
-//
-// session.mu guards all of it. A change that can free a place goes through update, which then
-// serves the lines. The holder of that mutex may lock a Conn or a peer, but not the brokerList.
-
 // A Lane is a class of requests with its own share of a broker's connections.
 type Lane uint8
 

@@ -29,6 +29,7 @@ var (
 var (
 	ErrDial        = errors.New("dial failed")
 	ErrUnreachable = errors.New("the broker for the request is unreachable")
+	ErrBusy        = errors.New("the call has left the line for a connection")
 	ErrNotSent     = errors.New("the connection failed before the request was sent")
 	ErrMalformed   = errors.New("the response is malformed")
 	ErrNoSuchAPI   = errors.New("the broker lacks the API")

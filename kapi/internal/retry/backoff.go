@@ -1,0 +1,62 @@
+package retry
+
+import (
+	"cmp"
+	"math/rand/v2"
+	"time"
+)
+
+const (
+	defaultPatience = 30 * time.Second // see Cluster.Patience
+	briefPatience   = time.Second
+	maxBriefBackoff = briefPatience / 5 // leaves time for several attempts
+)
+
+// The backoff doubles from minBackoff to maxBackoff.
+const minBackoff, maxBackoff = 50 * time.Millisecond, time.Second
+
+// A Backoff paces the retries of a request. Patience counts from the first failure, because
+// the first attempt alone can outlast it: in a queue, in a rebalance or dialing a dead host.
+type Backoff struct {
+	firstFailure time.Time     // zero until the first Next; Excuse moves it
+	slowest      time.Duration // of the attempts that were passed to Excuse
+	delay        time.Duration // of the last Next, without jitter
+	brief        bool          // give up after briefPatience
+}
+
+// Excuse takes the duration of each failed attempt, and makes Patience leave out the slowest one instead of
+// the first. Otherwise one silent connection, which takes Timeout to notice, would end a call that has failed before.
+func (b *Backoff) Excuse(took time.Duration) {
+	if took > b.slowest && !b.firstFailure.IsZero() {
+		b.firstFailure = b.firstFailure.Add(took - b.slowest)
+	}
+	b.slowest = max(b.slowest, took)
+}
+
+// FailingSince returns when Patience began to count, or the zero time before the first call of Next.
+func (b *Backoff) FailingSince() time.Time { return b.firstFailure }
+
+// Next returns how long to wait before a retry, unless that would exceed patience, for which zero means
+// the default.
+func (b *Backoff) Next(patience time.Duration) (wait time.Duration, ok bool) {
+	now := time.Now()
+	if b.firstFailure.IsZero() {
+		b.firstFailure = now
+	}
+
+	b.delay = min(max(2*b.delay, minBackoff), maxBackoff)
+	patience = cmp.Or(patience, defaultPatience)
+	if b.brief {
+		patience = min(patience, briefPatience)
+		b.delay = min(b.delay, maxBriefBackoff)
+	}
+
+	return b.delay - b.jitter(now), now.Sub(b.firstFailure)+b.delay <= patience
+}
+
+// jitter returns up to a fifth of the delay. Its only source of chance is the clock's nanoseconds, so a
+// test on a fake clock repeats.
+func (b *Backoff) jitter(now time.Time) time.Duration {
+	dice := rand.New(rand.NewPCG(uint64(now.UnixNano()), uint64(b.slowest)))
+	return time.Duration(dice.Int64N(int64(b.delay / 5)))
+}

@@ -1,0 +1,61 @@
+package routes
+
+import (
+	"time"
+
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// This file decides whether the answer of a lookup replaces a cached route.
+//
+// It usually does. But each new leader of a partition has a higher epoch, so an answer with a
+// lower one probably comes from a broker with stale metadata, and the cached route outranks it.
+// Epochs do go back when a topic is recreated, which only its ID would reveal, or when a cluster
+// is restored from a backup. A route that keeps failing therefore yields. For example, with
+// epoch 7 in the cache and 6 in the answer:
+//
+//	failures   topic IDs               result
+//	any        differ, or one unknown  the answer wins
+//	0 or 1     same, or both unknown   the route stays
+//	2 or more  both unknown            the answer wins
+//	2 or more  same                    the route stays until its refresh is due
+//
+// An answer from another cluster always wins.
+
+// recordAnswer applies the answer of a lookup, and returns the route to use: the answer, or the
+// cached route if that outranks it. refreshAt is when a route confirmed now becomes old.
+func (r *cachedRoute) recordAnswer(answer Route, refreshAt time.Time) Route {
+	r.Source = answer.Source
+	r.unanswered = 0
+
+	switch {
+	case r.outranks(answer):
+		r.keep(refreshAt)
+		return r.Route
+	case answer.Err != nil:
+		r.failed = true // not fail, which counts only failures at the route's address
+	default:
+		*r = cachedRoute{Route: answer, refreshAt: refreshAt}
+	}
+	return answer
+}
+
+// outranks reports whether to keep the route and ignore answer, as in the table above.
+func (r *cachedRoute) outranks(answer Route) bool {
+	sameTopic := answer.TopicID == r.TopicID && !AreDifferentClusters(answer.ClusterID, r.ClusterID)
+	answerIsStale := sameTopic && answer.Epoch != NoEpoch && answer.Epoch < r.Epoch
+
+	mayBeRecreated := r.TopicID == kwire.UUID{}
+	yields := r.failedAgain() && (mayBeRecreated || r.isDue())
+	return answerIsStale && !yields
+}
+
+// keep leaves a route in use after it has outranked an answer.
+func (r *cachedRoute) keep(refreshAt time.Time) {
+	// A refresh that was due has now been done, and must not be repeated by every call. But a
+	// failed route gets no more time, or one that keeps failing would never yield.
+	if !r.failed && r.isDue() {
+		r.refreshAt = refreshAt
+	}
+	r.failed = false
+}

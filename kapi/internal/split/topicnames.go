@@ -1,0 +1,71 @@
+package split
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi/internal/byname"
+	"github.com/kgen-go/kgen/kapi/internal/itemlist"
+	"github.com/kgen-go/kgen/kapi/internal/unnamed"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// FillTopicNames adds names to the OffsetFetch results of groups that have only topic IDs. For the groups
+// that asked for all topics, it needs describe. If that fails, so do those groups.
+func FillTopicNames(groups []*Item, describe func(ids []kwire.UUID) (*kafka.MetadataResponse, error)) {
+	var topics unnamed.Topics
+	var incomplete []*Item
+	for _, group := range groups {
+		if group.outcome.Err != nil {
+			continue
+		}
+		unnamed.CopyNames(group.Result(), group.entry.Value)
+		if wantsAll := group.entry.Value.FieldByName("Topics").IsNil(); wantsAll && topics.Add(group.Result()) {
+			incomplete = append(incomplete, group)
+		}
+	}
+	if len(incomplete) == 0 {
+		return
+	}
+
+	resp, err := describe(topics.IDs())
+	if err != nil {
+		Fail(incomplete, fmt.Errorf("looking up the names of a group's topics: %w", err))
+		return
+	}
+
+	topics.Learn(resp)
+	for _, group := range incomplete {
+		if topics.FailRest(group.Result()) {
+			group.outcome.Failed = true
+		}
+	}
+}
+
+// nameTopicsByID copies the topic names of items to the partitions in results, if the
+// version of the response has only IDs. No API of Kafka 4.4 that is split by partition
+// has such a version, but a package generated from a later release can.
+func nameTopicsByID(s *itemlist.Shape, results []itemlist.Entry, items []*Item) {
+	hasOnlyID := func(e itemlist.Entry) bool { return e.Key.Primary().TopicID != kwire.UUID{} }
+	if !slices.ContainsFunc(results, hasOnlyID) {
+		return
+	}
+
+	names := map[kwire.UUID]string{}
+	for _, it := range items {
+		names[it.entry.Key.TopicID] = it.entry.Key.Name
+	}
+	for i, result := range results {
+		if hasOnlyID(result) {
+			nameTopic(s, &results[i], names[result.Key.TopicID])
+		}
+	}
+}
+
+// nameTopic sets the topic name of a partition, both in its key and in its message.
+func nameTopic(s *itemlist.Shape, partition *itemlist.Entry, name string) {
+	partition.Key.Name = name
+	byname.Assign(partition.Topic.FieldByName(s.Name), reflect.ValueOf(name))
+}

@@ -1,0 +1,93 @@
+// Package unnamed restores the topic names that recent responses about a group's offsets omit. It takes
+// them from the request or from metadata, and changes only the results that it is given. A result is a
+// struct with a list of Topics.
+package unnamed
+
+import (
+	"cmp"
+	"maps"
+	"reflect"
+	"slices"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi/internal/byname"
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// CopyNames fills the empty names in the Topics of result from those of req.
+func CopyNames(result, req reflect.Value) {
+	if !result.IsValid() || !req.IsValid() {
+		return
+	}
+
+	var unnamed Topics
+	if !unnamed.Add(result) {
+		return
+	}
+
+	byname.ForEach(req, "Topics", func(topic reflect.Value) {
+		unnamed.fill(byname.UUID(topic.FieldByName("TopicId")), byname.String(topic.FieldByName("Name")).Value)
+	})
+}
+
+// Topics holds the topics that need a name. The zero value is empty.
+type Topics struct {
+	names map[kwire.UUID][]*string   // the empty Name fields of results
+	codes map[kwire.UUID]kerror.Code // from Learn
+}
+
+// Add records the Topics of result that have an ID but no name, and reports whether there are any.
+func (u *Topics) Add(result reflect.Value) (added bool) {
+	byname.ForEach(result, "Topics", func(topic reflect.Value) {
+		name, id := byname.FieldPointer[string](topic, "Name"), byname.UUID(topic.FieldByName("TopicId"))
+		if name != nil && *name == "" && id != (kwire.UUID{}) {
+			if u.names == nil {
+				u.names = map[kwire.UUID][]*string{}
+			}
+			u.names[id] = append(u.names[id], name)
+			added = true
+		}
+	})
+	return added
+}
+
+// IDs returns the IDs of the topics that have no name yet.
+func (u *Topics) IDs() []kwire.UUID { return slices.Collect(maps.Keys(u.names)) }
+
+// Learn names the topics that are in resp.
+func (u *Topics) Learn(resp *kafka.MetadataResponse) {
+	u.codes = map[kwire.UUID]kerror.Code{}
+	for _, topic := range resp.Topics {
+		u.fill(topic.TopicId, topic.Name.Value)
+		u.codes[topic.TopicId] = topic.ErrorCode
+	}
+}
+
+// FailRest gives an error code to the partitions of each topic in result that has no name after Learn,
+// and reports whether there are any.
+func (u *Topics) FailRest(result reflect.Value) (failed bool) {
+	byname.ForEach(result, "Topics", func(topic reflect.Value) {
+		if byname.String(topic.FieldByName("Name")).Value != "" {
+			return
+		}
+
+		code := cmp.Or(u.codes[byname.UUID(topic.FieldByName("TopicId"))], kerror.UnknownTopicId)
+		byname.ForEach(topic, "Partitions", func(p reflect.Value) {
+			byname.SetInt(p.FieldByName("ErrorCode"), int64(code))
+			failed = true
+		})
+	})
+	return failed
+}
+
+// fill names the topics with the given ID.
+func (u *Topics) fill(id kwire.UUID, name string) {
+	if name == "" {
+		return
+	}
+	for _, empty := range u.names[id] {
+		*empty = name
+	}
+	delete(u.names, id)
+}
