@@ -10,9 +10,9 @@ import (
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kapi/internal/tests/records" // in a program, kwire/records
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
-	"github.com/kgen-go/kgen/kwire/records"
 )
 
 // An objectStore has one partition. Its records become visible only when they are committed.

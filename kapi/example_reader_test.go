@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/kgen-go/kgen/kapi"
-	"github.com/kgen-go/kgen/kwire/records"
+	"github.com/kgen-go/kgen/kapi/internal/tests/records" // in a program, kwire/records
 )
 
 // follow visits each record from the offset next, including future ones, until an error occurs.
@@ -27,7 +27,7 @@ func follow(ctx context.Context, cluster *kapi.Cluster, next int64, visit func(r
 
 // This program follows a partition with one Reader, until its context is canceled.
 func ExampleReader() {
-	cluster, stop := connectToFakeBroker() // see Connect
+	cluster, stop := connectToBroker() // see Connect
 	defer stop()
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
