@@ -25,7 +25,9 @@ func connectThroughGateway(t *testing.T, n *network) *kapi.Cluster {
 		go func() {
 			defer broker.Close()
 			defer accepted.Close()
-			newGateway(broker).ServeConn(accepted)
+			gateway := newGateway(broker)
+			LogOf(gateway)
+			gateway.ServeConn(accepted)
 		}()
 		return client, nil
 	}

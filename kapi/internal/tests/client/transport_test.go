@@ -59,6 +59,7 @@ func (c lingeringConn) Close() error {
 
 func TestSlowCloseOfBrokenConnDelaysNoOtherCall(t *testing.T) {
 	var s kapi.Server
+	LogToTest(t, &s)
 	kapi.Handle(&s, func(*Header, *kafka.DescribeClusterRequest, *kafka.DescribeClusterResponse) error { return nil })
 	kapi.Handle(&s, func(*Header, *kafka.ListConfigResourcesRequest, *kafka.ListConfigResourcesResponse) error {
 		return ErrHangUp

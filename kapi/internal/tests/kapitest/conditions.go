@@ -15,9 +15,8 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// conditions are those of the running test. Programs can use
-// packages that were generated with -only and -side instead of
-// package kafka, and the other side can be old. Some tests run again under these
+// conditions are those of the running test. Programs can use packages that were generated with -only
+// and -side instead of package kafka, and the other side can be old. Some tests run again under these
 // conditions. They have messages of package kafka, which the functions below convert.
 var conditions struct {
 	// pruned selects the packages in internal/fixtures.
@@ -61,10 +60,10 @@ func WithOldServers(t *testing.T, tests map[string]func(*testing.T)) {
 	}
 }
 
-// Sent returns m with the type that its sender uses, and received with the type of its
-// receiver.
+// Sent returns m with the type that its sender uses.
 func Sent(m kwire.Message) kwire.Message { return converted(m, m.Info().Kind == kwire.KindRequest) }
 
+// Received returns m with the type that its receiver uses.
 func Received(m kwire.Message) kwire.Message {
 	return converted(m, m.Info().Kind == kwire.KindResponse)
 }

@@ -6,7 +6,7 @@ import (
 	. "github.com/kgen-go/kgen/kapi/internal/tests/kapitest"
 )
 
-func TestPackagesOfMessages(t *testing.T) {
+func TestPackages(t *testing.T) {
 	WithPrunedPackages(t, map[string]func(*testing.T){
 		"Forms":                TestForms,
 		"OldFormLosesNothing":  TestOldFormLosesNothing,

@@ -188,6 +188,7 @@ func TestAnswerChecksFrameOverMaxFrameAndLogsNothing(t *testing.T) {
 
 func TestRefusalClosesConnectionAtOnce(t *testing.T) {
 	s := &kapi.Server{CheckRequest: refuseProduce}
+	LogToTest(t, s)
 	defer s.Close()
 	client, server := net.Pipe()
 	defer client.Close()

@@ -204,6 +204,7 @@ func TestConnContextHoldsStateAcrossPipelinedRequests(t *testing.T) {
 
 func TestIdleTimeout(t *testing.T) {
 	s := kapi.Server{IdleTimeout: 5 * time.Millisecond}
+	LogToTest(t, &s)
 	frame := Must(kafka.AppendRequest(nil, 1, "", Heartbeat, 0))
 	// The client sends nothing, stalls within a request, or does not read the response.
 	for _, sent := range [][]byte{nil, frame[:6], frame} {

@@ -61,6 +61,7 @@ func TestShutdownDoesNotWaitAfterRunningProduceWithoutAcks(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var s kapi.Server
+			LogToTest(t, &s)
 			g := NewGate(t)
 			kapi.Handle(&s, func(*Header, *kafka.ProduceRequest, *kafka.ProduceResponse) error {
 				g.Hold()

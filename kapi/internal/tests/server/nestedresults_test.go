@@ -59,6 +59,7 @@ func TestEmptiedResultIsLikeThatOfReturnedError(t *testing.T) {
 			receive := func(handler func(_ *Header, _, resp kwire.Message) error) kwire.Message {
 				req, resp := requestWithItems(key, version), Must(kafka.NewResponse(key))
 				var s kapi.Server
+				LogToTest(t, &s)
 				HandleAny(&s, req, handler)
 				Must(kafka.DecodeResponse(Must(s.Answer(FrameToAnswer(req, version)))[4:], resp, version))
 				kapi.NewForm(resp, version)

@@ -239,6 +239,7 @@ func TestServerObservesFewLabels(t *testing.T) {
 	s := &kapi.Server{Observe: func(_ context.Context, s kapi.RequestStats) {
 		labels[fmt.Sprint(s.API, s.Version, s.Broker, s.Code)] = true
 	}}
+	LogToTest(t, s)
 
 	for n := math.MinInt16; n <= math.MaxInt16; n++ {
 		s.Answer(frameWithoutBody(kafka.Key(n), int16(n)))

@@ -6,7 +6,7 @@ import (
 	. "github.com/kgen-go/kgen/kapi/internal/tests/kapitest"
 )
 
-func TestPackagesOfServer(t *testing.T) {
+func TestPackages(t *testing.T) {
 	WithPrunedPackages(t, map[string]func(*testing.T){
 		"Server":                TestServer,
 		"Answer":                TestAnswer,

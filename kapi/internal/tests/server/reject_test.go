@@ -221,6 +221,7 @@ func TestOnlyHandlersErrorStopsProduceAfterDisconnect(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			client, server := socketPair(t)
 			s := &kapi.Server{ConnContext: admitAll}
+			LogToTest(t, s)
 			kapi.HandleContext(s,
 				func(ctx context.Context, _ *Header, _ *kafka.HeartbeatRequest, _ *kafka.HeartbeatResponse) error {
 					<-ctx.Done()
