@@ -12,6 +12,7 @@ import (
 	"net"
 	"time"
 
+	"github.com/kgen-go/kgen/kapi/internal/auth"
 	"github.com/kgen-go/kgen/kapi/internal/budget"
 	"github.com/kgen-go/kgen/kapi/internal/fault"
 	"github.com/kgen-go/kgen/kapi/internal/stall"
@@ -35,8 +36,8 @@ func (call *serverCall) receive() bool {
 		return false
 	}
 
-	if call.isBare = c.sasl.expectsBareToken(); call.isBare {
-		start = []byte(bareTokenHeader)
+	if call.isBare = c.sasl.ExpectsBareToken(); call.isBare {
+		start = []byte(auth.BareHeader)
 	}
 	if c.overlaps.Last() != nil {
 		start = bytes.Clone(start) // the wait can move the reader's data
@@ -52,7 +53,7 @@ func (call *serverCall) receive() bool {
 	err = call.readFrame(size)
 	c.reportReadError(ctx, err)
 	if call.isBare {
-		call.frame = withHeader(call.frame)
+		call.frame = auth.WithHeader(call.frame)
 	}
 	return err == nil
 }

@@ -1,4 +1,4 @@
-package kapi
+package sasl
 
 import (
 	"crypto/hmac"
@@ -7,17 +7,9 @@ import (
 	"crypto/sha512"
 	"crypto/subtle"
 	"hash"
-	"strings"
 )
 
 // This file has the arithmetic of SCRAM (RFC 5802), for both the client and the server.
-
-const (
-	mechanismPlain    = "PLAIN"
-	mechanismSCRAM256 = "SCRAM-SHA-256"
-	mechanismSCRAM512 = "SCRAM-SHA-512"
-	mechanismBearer   = "OAUTHBEARER"
-)
 
 // Too few iterations would let an impostor guess the password from the client's proof,
 // and too many would tie up the client. Kafka allows 4,096 to 16,384.
@@ -29,9 +21,9 @@ type scramHash func() hash.Hash
 // scramHashOf returns nil for any other mechanism.
 func scramHashOf(mechanism string) scramHash {
 	switch mechanism {
-	case mechanismSCRAM256:
+	case SCRAM256:
 		return sha256.New
-	case mechanismSCRAM512:
+	case SCRAM512:
 		return sha512.New
 	}
 	return nil
@@ -64,21 +56,4 @@ func (h scramHash) digest(data []byte) []byte {
 	d := h()
 	d.Write(data)
 	return d.Sum(nil)
-}
-
-// escapeSASLName escapes the characters that separate attributes.
-func escapeSASLName(name string) string {
-	return strings.NewReplacer("=", "=3D", ",", "=2C").Replace(name)
-}
-
-func unescapeSASLName(escaped string) (name string, isValid bool) {
-	name = strings.NewReplacer("=3D", "=", "=2C", ",").Replace(escaped)
-	return name, name != "" && !strings.Contains(name, "\x00") && escapeSASLName(name) == escaped
-}
-
-// cutAttribute removes the first of a list of attributes, which must start with prefix.
-func cutAttribute(list, prefix string) (value, rest string, found bool) {
-	list, found = strings.CutPrefix(list, prefix)
-	value, rest, _ = strings.Cut(list, ",")
-	return value, rest, found
 }

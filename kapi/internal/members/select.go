@@ -1,45 +1,19 @@
-package kapi
+package members
 
 import (
 	"encoding/binary"
 
 	"github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/kapi/internal/lazy"
 	"github.com/kgen-go/kgen/kframe"
-	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// TopicNames returns a selection of all topic names in request and response frames. It
-// includes the names in ACLs and configurations, but not the "*" for all topics. It also
-// includes the names in the subscriptions and assignments that members of consumer groups
-// exchange.
-//
-// It selects nothing, and reports no error, for a topic that is identified only by ID, as in Produce
-// and Fetch from version 13, OffsetCommit and OffsetFetch from 10, TxnOffsetCommit from 6, and the APIs
-// of share groups. DeleteTopics and Metadata accept either a name or an ID. So current clients get past a
-// filter or an audit that relies on this selection. Use [Gateway.Allow] or [Gateway.Inspect] for those.
-//
-// Nor does it select patterns that match topic names. In a message that you generate, it finds a new
-// field only if the schema gives that field "entityType": "topicName".
-//
-// A malformed subscription or assignment causes no error. The selection includes its topic names if
-// all of them can be read, as in the incomplete subscriptions of kafka-go, and none of them otherwise.
-func TopicNames() *kframe.Selection[string] { return topicNames.Get(selectTopicNames) }
-
-var topicNames lazy.Value[*kframe.Selection[string]]
-
-func selectTopicNames() *kframe.Selection[string] {
-	names := kframe.Join(
-		kframe.Must(kframe.Entity[string](kreflect.TopicName)),
-		kframe.Must(kframe.Entity[string](kreflect.TopicResource)),
-	)
-	names = names.Where(func(name *string) bool { return *name != "*" })
-
+// Select extends a selection of names to those in subscriptions and assignments.
+func Select(names *kframe.Selection[string]) *kframe.Selection[string] {
 	all := []*kframe.Selection[string]{names}
 	for _, key := range kafka.Keys() {
-		inRequest := memberFieldsOf(key.String() + "Request")
-		inResponse := memberFieldsOf(key.String() + "Response")
+		inRequest := fieldsOf(key.String() + "Request")
+		inResponse := fieldsOf(key.String() + "Response")
 		for _, f := range append(inRequest, inResponse...) {
 			all = append(all, inMemberField(names, f))
 		}
@@ -64,7 +38,7 @@ func inMemberField(names *kframe.Selection[string], f memberField) *kframe.Selec
 }
 
 // memberData contains a message if the group is a consumer group. Old versions do not
-// have the type of the group; see [Embedded]. The types below are the same for other
+// have the type of the group. The types below are the same for other
 // names of the field.
 type memberData struct {
 	ProtocolType kwire.NullString
@@ -99,7 +73,7 @@ func inMembers[T any](
 	fields := kframe.Must(kframe.Fields[T](kafka.NewMessage(f.Message), f.Path))
 	return kframe.Inside(names, fields, func(o *T) (*[]byte, kframe.Frame) {
 		member := convert(o)
-		if member.ProtocolType.Or(consumerType) != consumerType || len(member.Data) < 2 {
+		if member.ProtocolType.Or(ConsumerType) != ConsumerType || len(member.Data) < 2 {
 			return nil, kframe.Frame{}
 		}
 

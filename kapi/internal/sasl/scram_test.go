@@ -1,8 +1,7 @@
-package kapi
+package sasl
 
 import (
 	"context"
-	"crypto/sha256"
 	"errors"
 	"strings"
 	"testing"
@@ -16,16 +15,16 @@ const pencil = "SCRAM-SHA-256$4096:W22ZaJ0SNY7soEsUEjb6gQ==$" +
 
 // scramSHA256 authenticates with a given nonce.
 func scramSHA256(user, password, nonce string, send func([]byte) ([]byte, error)) error {
-	return scram{SASL{User: user, Password: password}, sha256.New}.exchangeWith(nonce, send)
+	return Client{Mechanism: SCRAM256, User: user, Password: password}.scramWith(nonce, send)
 }
 
 // scramServerSHA256 returns a function that takes each of a client's tokens, with a given nonce.
-func scramServerSHA256(config *ServerSASL, nonce string) func(token string) (reply, principal string, err error) {
-	step := (&scramServer{config: config, mechanism: mechanismSCRAM256, ownNonce: nonce}).challenge
+func scramServerSHA256(server *Server, nonce string) func(token string) (reply, principal string, err error) {
+	step := (&scramServer{server: server, mechanism: SCRAM256, ownNonce: nonce}).challenge
 	return func(token string) (string, string, error) {
 		outcome, err := step(context.Background(), token)
-		step = outcome.next
-		return outcome.reply, outcome.principal, err
+		step = outcome.Next
+		return outcome.Reply, outcome.Principal, err
 	}
 }
 
@@ -146,8 +145,7 @@ func TestScramSendsNoProofForBadChallenge(t *testing.T) {
 func TestServerFollowsTheExampleOfRFC7677(t *testing.T) {
 	const clientNonce, serverNonce = "rOprNGfwEbeRWgbNEkqO", "%hvYDpWUa2RaTCAfuxFIlj)hNlF$k0"
 	const final = "c=biws,r=" + clientNonce + serverNonce + ",p=dHzbZapWIk4jUhN+Ute9ytag9zjfMHgsqmmiz7AndVQ="
-	config := &ServerSASL{Decoy: pencil, Lookup: func(context.Context, string) (Credential, error) { return pencil, nil }}
-	step := scramServerSHA256(config, serverNonce)
+	step := scramServerSHA256(newServer(), serverNonce)
 
 	challenge, early, _ := step("n,,n=user,r=" + clientNonce)
 	verifier, principal, err := step(final)
@@ -160,9 +158,36 @@ func TestServerFollowsTheExampleOfRFC7677(t *testing.T) {
 		t.Errorf("error %v; replies and principals (-want +got):\n%s", err, diff)
 	}
 
-	step = scramServerSHA256(config, serverNonce)
+	step = scramServerSHA256(newServer(), serverNonce)
 	step("y,,n=user,r=" + clientNonce)
 	if _, _, err := step(final); err == nil {
 		t.Error("the server accepted a proof for another header")
+	}
+}
+
+func TestServerChecksTheProof(t *testing.T) {
+	for name, test := range map[string]struct {
+		user, password string
+		serverNonce    string // that the client hears
+		want           string
+	}{
+		"right password":                {"user", "pencil", "r=ab", "user"},
+		"wrong password":                {"user", "pen", "r=ab", ""},
+		"the decoy's password":          {"nobody", "pencil", "r=ab", ""},
+		"the nonce of another exchange": {"user", "pencil", "r=ac", ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			step, got := scramServerSHA256(newServer(), "b"), ""
+
+			err := scramSHA256(test.user, test.password, "a", func(token []byte) ([]byte, error) {
+				reply, principal, err := step(string(token))
+				got = principal
+				return []byte(strings.Replace(reply, "r=ab", test.serverNonce, 1)), err
+			})
+
+			if got != test.want || (err == nil) != (got != "") {
+				t.Errorf("got the principal %q and the error %v, want %q", got, err, test.want)
+			}
+		})
 	}
 }

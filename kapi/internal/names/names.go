@@ -1,10 +1,10 @@
-package kapi
+// Package names walks the topics, groups and transactional IDs in a message, and replaces or removes them.
+// It works on messages alone, never modifies its input, and has no opinion on any name.
+package names
 
 import (
-	"encoding/binary"
 	"errors"
 	"fmt"
-	"iter"
 	"reflect"
 	"slices"
 	"strings"
@@ -14,33 +14,20 @@ import (
 	"github.com/kgen-go/kgen/kapi/internal/apis"
 	"github.com/kgen-go/kgen/kapi/internal/byname"
 	"github.com/kgen-go/kgen/kapi/internal/legacy"
+	"github.com/kgen-go/kgen/kapi/internal/members"
 	"github.com/kgen-go/kgen/kenum"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// Names iterates over the topics, groups and transactional IDs that a request or response names in a version. The
-// kind is [kreflect.TopicName], [kreflect.GroupID] or [kreflect.TransactionalID]. A name can occur more than once.
-//
-// Unlike [kreflect.Visit], Names also finds those in configurations, ACLs, subscriptions and assignments, and the keys
-// in FindCoordinator, which in a response all count as groups. It yields nothing for a topic ID, for a pattern, or for
-// a null list that stands for everything. An ACL's name is yielded as it is, even if it is a prefix or "*".
-func Names(m kwire.Message, version int16) iter.Seq2[kreflect.Entity, string] {
-	return func(yield func(kreflect.Entity, string) bool) {
-		more := true
-		r := renamer{version: version, rename: func(kind kreflect.Entity, name string) (string, bool) {
-			more = more && yield(kind, name)
-			return name, true
-		}}
-		r.apply(m, m)
-	}
-}
+// A Func returns the replacement for a name, or false to remove the list element that has it.
+type Func func(kind kreflect.Entity, name string) (renamed string, keep bool)
 
 // A renamer replaces or removes the names in messages.
 type renamer struct {
 	version int16
-	rename  func(kind kreflect.Entity, name string) (renamed string, keep bool)
-	keyKind kreflect.Entity // of the keys in FindCoordinator; apply sets it
+	rename  Func
+	keyKind kreflect.Entity // of the keys in FindCoordinator
 }
 
 var coordinatorKinds = map[kenum.CoordinatorType]kreflect.Entity{
@@ -56,11 +43,17 @@ var resourceKinds = map[int64]kreflect.Entity{
 	int64(kenum.ConfigResourceTypeGroup):     kreflect.GroupID,
 }
 
-// apply returns a copy of m, which is req or its response, without the list elements whose names are not kept.
+// CoordinatedKind returns the kind of the keys in a FindCoordinator request, or "" if they are not names.
+func CoordinatedKind(req kwire.Message) kreflect.Entity {
+	return coordinatorKinds[kenum.CoordinatorType(byname.Int(byname.Field(req, "KeyType")))]
+}
+
+// Rename returns a copy of m, which is req or its response, without the list elements whose names are not kept.
 // The copy shares with m whatever has no names, such as records.
-func (r renamer) apply(m, req kwire.Message) (kwire.Message, error) {
+func Rename(m, req kwire.Message, version int16, rename Func) (kwire.Message, error) {
+	r := renamer{version: version, rename: rename}
 	if apis.BelongsTo(req, kafka.KeyFindCoordinator) {
-		r.keyKind = coordinatorKinds[kenum.CoordinatorType(byname.Int(byname.Field(req, "KeyType")))]
+		r.keyKind = CoordinatedKind(req)
 	}
 
 	m, err := legacy.OldForm(m, r.version) // so that the fields of the version are exactly those with names
@@ -71,16 +64,15 @@ func (r renamer) apply(m, req kwire.Message) (kwire.Message, error) {
 	if !r.message(m) {
 		return nil, fmt.Errorf("%s has a name that can be neither kept nor removed", m.Info().Name)
 	}
-	NewForm(m, r.version)
+	legacy.NewForm(m, r.version)
 
-	hasMembers := len(memberFieldsOf(m.Info().Name)) > 0
-	if !hasMembers || byname.String(byname.Field(req, "ProtocolType")).Or(consumerType) != consumerType {
+	if !members.MayBeIn(m) || byname.String(byname.Field(req, "ProtocolType")).Or(members.ConsumerType) != members.ConsumerType {
 		return m, nil
 	}
 	m = kreflect.Clone(m)
-	for data := range Embedded(m) {
+	for data := range members.In(m) {
 		if failure := r.memberData(data, apis.BelongsTo(m, kafka.KeyJoinGroup)); failure != nil {
-			err = fmt.Errorf("cannot check a member's topics: %w", failure) // Names still wants those of the others
+			err = fmt.Errorf("cannot check a member's topics: %w", failure) // kapi.Names still wants those of the others
 		}
 	}
 	return m, err
@@ -90,11 +82,11 @@ func (r renamer) apply(m, req kwire.Message) (kwire.Message, error) {
 //
 // Old versions of SyncGroup do not say whether the data is a consumer's. So unless isConsumers is set, data that does
 // not decode stays as it is. Other data keeps all its bytes but the names, so that the way back restores it.
-func (r renamer) memberData(data Data, isConsumers bool) error {
+func (r renamer) memberData(data members.Data, isConsumers bool) error {
 	if len(*data.Bytes) < 2 { // it names no topic
 		return nil
 	}
-	m, version, rest, err := decodeMemberData(data)
+	m, version, rest, err := data.Salvage()
 	if err != nil && (isConsumers || errors.Is(err, kwire.ErrTooManyElements)) {
 		return err
 	} else if err != nil {
@@ -116,25 +108,6 @@ func (r renamer) memberData(data Data, isConsumers bool) error {
 		*data.Bytes = append(front, rest...)
 	}
 	return err
-}
-
-// decodeMemberData returns as much of data as a broker could read, the version of that part, and the bytes after it.
-func decodeMemberData(data Data) (m kwire.Message, version int16, rest []byte, err error) {
-	m, content := data.newMessage(), (*data.Bytes)[2:]
-	version = min(int16(binary.BigEndian.Uint16(*data.Bytes)), m.Info().Highest)
-	flags := kwire.Lenient | kwire.MaxElements(defaultMaxElements)
-
-	err = m.DecodeWith(content, version, flags)
-	if err != nil && version > 0 && !errors.Is(err, kwire.ErrTooManyElements) {
-		version = 0 // kafka-go omits later fields, and brokers need none of them
-		err = m.DecodeWith(content, version, flags)
-	}
-	if err != nil {
-		return nil, 0, nil, err
-	}
-
-	size, err := m.EncodedSize(version) // these messages have no varints, so a value has only one size
-	return m, version, content[min(size, len(content)):], err
 }
 
 func (r *renamer) message(m kwire.Message) (keep bool) {

@@ -1,23 +1,23 @@
-package kapi
+package confine
 
 import (
 	"fmt"
 	"reflect"
 
 	"github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/kapi/internal/apis"
 	"github.com/kgen-go/kgen/kapi/internal/byname"
+	"github.com/kgen-go/kgen/kapi/internal/names"
 	"github.com/kgen-go/kgen/kenum"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// Gateway.Allow and Gateway.Tenant judge only names, so a request must reach nothing but what it names.
+// A Scope judges only names, so a request must reach nothing but what it names.
 
-// confinable has the APIs for which that holds, apart from the cases in checkIDs and limitReach, and the last
+// confinable has the APIs for which that holds, apart from the cases in Excess and offer.Policy.CheckIDs, and the last
 // version that somebody has checked. Before you add one, look for IDs, patterns, wildcards, pages and names
-// without an entity. gateway_reach_test.go has the APIs and fields that we have classified.
+// without an entity. The gateway's tests have the APIs and fields that we have classified.
 var confinable = map[kafka.Key]int16{
 	kafka.KeyMetadata: 13, kafka.KeyDescribeCluster: 2, kafka.KeyFindCoordinator: 6,
 
@@ -28,29 +28,32 @@ var confinable = map[kafka.Key]int16{
 	kafka.KeyJoinGroup: 9, kafka.KeySyncGroup: 5, kafka.KeyHeartbeat: 4, kafka.KeyLeaveGroup: 5,
 	kafka.KeyConsumerGroupHeartbeat: 1, kafka.KeyOffsetCommit: 9, kafka.KeyOffsetFetch: 9, kafka.KeyOffsetDelete: 0,
 	kafka.KeyListGroups: 5, kafka.KeyDescribeGroups: 6, kafka.KeyConsumerGroupDescribe: 1, kafka.KeyDeleteGroups: 3,
-	kafka.KeyShareGroupHeartbeat: 1, // only to be refused; see checkIDs
+	kafka.KeyShareGroupHeartbeat: 1, // only to be refused; see offer.Policy.CheckIDs
 
 	kafka.KeyInitProducerId: 5, kafka.KeyAddPartitionsToTxn: 3, kafka.KeyAddOffsetsToTxn: 4, kafka.KeyTxnOffsetCommit: 5,
 	kafka.KeyEndTxn: 5, kafka.KeyListTransactions: 1, kafka.KeyDescribeTransactions: 0, kafka.KeyDescribeProducers: 0,
 }
 
-// limitReach removes from a request what could reach more than it names, or else returns an error.
-func (call *serverCall) limitReach(h *RequestHeader, req kwire.Message) error {
-	key := call.kafkaKey()
-	if key == apis.PrivateKey { // its handler knows what it reaches
+// LastVersion returns the highest version of an API that a Scope can confine, or -1.
+func LastVersion(key kafka.Key) int16 {
+	if last, found := confinable[key]; found {
+		return last
+	}
+	return -1
+}
+
+// HasTopicIDs reports whether a request for Metadata or DeleteTopics identifies any topic by ID.
+func HasTopicIDs(req kwire.Message) bool {
+	return !byname.Every(byname.Body(req), "Topics", func(topic reflect.Value) bool { return !byname.IsSet(topic.FieldByName("TopicId")) })
+}
+
+// Excess returns an error, with a code for the client, if a request reaches more than it names.
+func Excess(key kafka.Key, req kwire.Message) error {
+	what, code := excessOf(key, req)
+	if code == kerror.None {
 		return nil
 	}
-	if what, code := excessOf(key, req); code != kerror.None {
-		call.mistake = fmt.Errorf("%v request refused, because Gateway.Allow and Gateway.Tenant exclude %s: %w", key, what, code.Err())
-		return call.mistake
-	}
-
-	h.UnknownTags = kwire.Tags{}
-	dropUnknownTags(req)
-	if key == kafka.KeyFetch {
-		return call.limitSession(req)
-	}
-	return nil
+	return fmt.Errorf("%v request refused, because Gateway.Allow and Gateway.Tenant exclude %s: %w", key, what, code.Err())
 }
 
 // excessOf returns what a request reaches beyond its names, and the code that refuses it, or else kerror.None.
@@ -61,7 +64,7 @@ func excessOf(key kafka.Key, req kwire.Message) (what string, code kerror.Code) 
 			return "fetching as a replica", kerror.ClusterAuthorizationFailed
 		}
 	case kafka.KeyFindCoordinator:
-		if keyType := kenum.CoordinatorType(byname.Int(byname.Field(req, "KeyType"))); coordinatorKinds[keyType] == "" {
+		if names.CoordinatedKind(req) == "" {
 			return "coordinators of anything but groups and transactions", kerror.ClusterAuthorizationFailed
 		}
 	case kafka.KeyConsumerGroupHeartbeat:
@@ -79,12 +82,15 @@ func excessOf(key kafka.Key, req kwire.Message) (what string, code kerror.Code) 
 	return "", kerror.None
 }
 
-// limitSession keeps a Fetch from any session but that of its connection, because a broker serves or closes a
-// session for anybody who has its ID. Clients bring their old ID to a new connection, so this is not logged.
-func (call *serverCall) limitSession(req kwire.Message) error {
+// A FetchSession is the only session that a connection may use, because a broker serves or closes a
+// session for anybody who has its ID. The zero value has none.
+type FetchSession struct{ id int64 }
+
+// limit keeps a Fetch from any other session. Clients bring their old ID to a new connection, so that is no excess.
+func (s *FetchSession) limit(req kwire.Message) error {
 	id := byname.Field(req, "SessionId")
 	switch {
-	case byname.Int(id) == 0 || byname.Int(id) == call.conn.fetchSession:
+	case byname.Int(id) == 0 || byname.Int(id) == s.id:
 	case byname.Int(byname.Field(req, "SessionEpoch")) > 0:
 		return kerror.FetchSessionIdNotFound.Err()
 	default: // the request is complete, and would only close that session
@@ -93,20 +99,15 @@ func (call *serverCall) limitSession(req kwire.Message) error {
 	return nil
 }
 
-// limitResponse is the counterpart of limitReach. It does not modify resp, which a handler may share.
-func (call *serverCall) limitResponse(resp kwire.Message) kwire.Message {
-	key := call.kafkaKey()
-	if key == kafka.KeyFetch {
-		call.conn.fetchSession = byname.Int(byname.Field(resp, "SessionId"))
-	}
-
+// withoutUnknownTags is like dropUnknownTags, but does not modify m.
+func withoutUnknownTags(m kwire.Message) kwire.Message {
 	hasTags := false
-	eachUnknownTags(resp, func(*kwire.Tags) { hasTags = true })
-	if hasTags && key != apis.PrivateKey {
-		resp = kreflect.Clone(resp)
-		dropUnknownTags(resp)
+	eachUnknownTags(m, func(*kwire.Tags) { hasTags = true })
+	if hasTags {
+		m = kreflect.Clone(m)
+		dropUnknownTags(m)
 	}
-	return resp
+	return m
 }
 
 // dropUnknownTags removes the tagged fields that a newer broker may know, and that could hold names.

@@ -1,4 +1,4 @@
-package kapi
+package sasl
 
 import (
 	"context"
@@ -11,39 +11,35 @@ import (
 	"strings"
 )
 
-// scram implements the client's side of RFC 5802.
-type scram struct {
-	config SASL
-	hash   scramHash
+// scram implements RFC 5802.
+func (c Client) scram(_ context.Context, _ string, send Send) error {
+	return c.scramWith(rand.Text(), send)
 }
 
-func (s scram) exchange(_ context.Context, _ string, send sendFunc) error {
-	return s.exchangeWith(rand.Text(), send)
-}
-
-func (s scram) exchangeWith(nonce string, send sendFunc) error {
-	extensions, err := s.config.encodeExtensions(",", "a", "c", "e", "i", "m", "n", "p", "r", "s", "v")
+func (c Client) scramWith(nonce string, send Send) error {
+	extensions, err := c.encodeExtensions(",", "a", "c", "e", "i", "m", "n", "p", "r", "s", "v")
 	if err != nil {
 		return err
 	}
-	first := "n=" + escapeSASLName(s.config.User) + ",r=" + nonce + extensions
+	first := "n=" + escapeName(c.User) + ",r=" + nonce + extensions
 	reply, err := send([]byte("n,," + first))
 	if err != nil {
 		return err
 	}
 
-	c, err := parseChallenge(string(reply), nonce)
+	h := scramHashOf(c.Mechanism)
+	asked, err := parseChallenge(string(reply), nonce)
 	if err != nil {
 		return err
 	}
-	clientKey, serverKey, err := s.hash.keys(s.config.Password, c.salt, c.iterations)
+	clientKey, serverKey, err := h.keys(c.Password, asked.salt, asked.iterations)
 	if err != nil {
 		return err
 	}
 
-	last := "c=biws,r=" + c.nonce // biws is "n,," in base64
+	last := "c=biws,r=" + asked.nonce // biws is "n,," in base64
 	signed := first + "," + string(reply) + "," + last
-	proof := s.hash.mask(clientKey, s.hash.digest(clientKey), signed)
+	proof := h.mask(clientKey, h.digest(clientKey), signed)
 
 	reply, err = send([]byte(last + ",p=" + base64.StdEncoding.EncodeToString(proof)))
 	if err != nil {
@@ -51,7 +47,7 @@ func (s scram) exchangeWith(nonce string, send sendFunc) error {
 	}
 
 	// Only a broker that knows the password can compute this signature.
-	want := base64.StdEncoding.EncodeToString(s.hash.sign(serverKey, signed))
+	want := base64.StdEncoding.EncodeToString(h.sign(serverKey, signed))
 	verdict, _, _ := strings.Cut(string(reply), ",")
 	if reason, failed := strings.CutPrefix(verdict, "e="); failed {
 		return fmt.Errorf("the broker rejected the proof: %q", reason)

@@ -1,4 +1,4 @@
-package kapi
+package sasl
 
 import (
 	"crypto/hkdf"
@@ -11,29 +11,16 @@ import (
 	"strings"
 )
 
-// A Credential is the salted hash of a password, which lets a server verify PLAIN and SCRAM.
-// Store it instead of the password, but keep it secret too: it allows guessing the password offline.
-//
-// It is text, with an entry in the format of RFC 5803 for each SCRAM mechanism. Spaces separate
-// the entries, and the salt and the keys are in base64:
-//
-//	SCRAM-SHA-256$ITERATIONS:SALT$STOREDKEY:SERVERKEY SCRAM-SHA-512$…
-//
-// So you can also build one from the hashes of another system. PLAIN uses the first entry.
-type Credential string
+// A credential is the text that kapi.Credential describes.
 
-// NewCredential hashes a password for all mechanisms, with a random salt and 4,096 iterations.
-// That takes milliseconds, and each result differs, so call it when the password is set, and
-// not in [ServerSASL.Lookup].
-//
-// For an empty password, such as from an unset variable, it returns "", with which nobody can authenticate.
-func NewCredential(password string) Credential {
+// Hash returns the credential for a password, or "" if that is empty.
+func Hash(password string) string {
 	if password == "" {
 		return ""
 	}
 
 	var entries []string
-	for _, mechanism := range []string{mechanismSCRAM256, mechanismSCRAM512} {
+	for _, mechanism := range []string{SCRAM256, SCRAM512} {
 		h, salt := scramHashOf(mechanism), make([]byte, 16)
 		rand.Read(salt)
 		clientKey, serverKey, err := h.keys(password, salt, minIterations)
@@ -45,10 +32,10 @@ func NewCredential(password string) Credential {
 		entries = append(entries, fmt.Sprintf("%s$%d:%s$%s:%s",
 			mechanism, minIterations, encode(salt), encode(h.digest(clientKey)), encode(serverKey)))
 	}
-	return Credential(strings.Join(entries, " "))
+	return strings.Join(entries, " ")
 }
 
-// A verifier is an entry of a Credential.
+// A verifier is an entry of a credential.
 type verifier struct {
 	hash                       scramHash
 	iterations                 int
@@ -59,13 +46,13 @@ type verifier struct {
 var errBadCredential = errors.New("malformed Credential: use kapi.NewCredential to hash a password")
 
 // verifierFor returns the entry for a mechanism, or nil.
-func (c Credential) verifierFor(mechanism string) (*verifier, error) {
-	for entry := range strings.FieldsSeq(string(c)) {
+func verifierFor(credential, mechanism string) (*verifier, error) {
+	for entry := range strings.FieldsSeq(credential) {
 		parts := strings.FieldsFunc(entry, func(r rune) bool { return r == '$' || r == ':' })
 		if len(parts) != 5 || scramHashOf(parts[0]) == nil {
 			return nil, errBadCredential
 		}
-		if parts[0] == mechanism || mechanism == mechanismPlain {
+		if parts[0] == mechanism || mechanism == Plain {
 			return parseVerifier(parts)
 		}
 	}

@@ -1,0 +1,132 @@
+package confine
+
+import (
+	"cmp"
+	"errors"
+	"reflect"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi/internal/apis"
+	"github.com/kgen-go/kgen/kapi/internal/byname"
+	"github.com/kgen-go/kgen/kapi/internal/names"
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kreflect"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// A Call confines one request and its response.
+type Call struct {
+	Scope    Scope
+	Session  *FetchSession // of the client's connection
+	Key      kafka.Key     // apis.PrivateKey for an API of the program's
+	Version  int16
+	MaxNames int
+
+	req    kwire.Message // with the client's names
+	denied []string      // the topics that a Metadata request has lost
+}
+
+var errTooManyNames = errors.New("the request has more names than Server.MaxElements")
+
+var refusals = map[kreflect.Entity]kerror.Code{
+	kreflect.TopicName:       kerror.TopicAuthorizationFailed,
+	kreflect.GroupID:         kerror.GroupAuthorizationFailed,
+	kreflect.TransactionalID: kerror.TransactionalIdAuthorizationFailed,
+}
+
+// ToBroker returns a copy of req with the broker's names, or the reason to refuse it. Metadata loses its denied topics
+// instead, because a producer keeps such a topic in all its later requests. req must have passed [Excess].
+//
+// ToBroker removes from h and req themselves what could reach more than req names.
+func (c *Call) ToBroker(h *kafka.RequestHeader, req kwire.Message) (kwire.Message, error) {
+	c.req = req
+	if c.Key != apis.PrivateKey { // whose handler knows what it reaches
+		h.UnknownTags = kwire.Tags{}
+		dropUnknownTags(req)
+	}
+	if c.Key == kafka.KeyFetch {
+		if err := c.Session.limit(req); err != nil {
+			return nil, err
+		}
+	}
+	return c.renameRequest(req)
+}
+
+func (c *Call) renameRequest(req kwire.Message) (kwire.Message, error) {
+	var refusal error
+	room, isMetadata := c.MaxNames, c.Key == kafka.KeyMetadata
+	hasIDs := isMetadata && HasTopicIDs(req)
+	rename := func(kind kreflect.Entity, name string) (renamed string, keep bool) {
+		room--
+		standsForID := hasIDs && name == "" // the response has the name
+		switch {
+		case refusal != nil:
+		case room < 0: // subscriptions hold more than decoding has counted
+			refusal = errTooManyNames
+		case standsForID || c.Scope.has(kind, name):
+			return c.Scope.Prefix + name, true
+		case isMetadata:
+			c.denied = append(c.denied, name)
+			return name, false
+		default:
+			refusal = refusals[kind].Err()
+		}
+		return name, true
+	}
+
+	inner, err := names.Rename(req, req, c.Version, rename)
+	return inner, cmp.Or(refusal, err)
+}
+
+// ToClient is the counterpart of ToBroker. It does not modify whole, which a handler may share.
+func (c *Call) ToClient(whole kwire.Message) (kwire.Message, error) {
+	if c.Key == kafka.KeyFetch {
+		c.Session.id = byname.Int(byname.Field(whole, "SessionId"))
+	}
+	if c.Key != apis.PrivateKey {
+		whole = withoutUnknownTags(whole)
+	}
+	resp, err := names.Rename(whole, c.req, c.Version, c.Scope.toClient)
+	if err != nil {
+		return nil, err
+	}
+
+	switch {
+	case c.Key == kafka.KeyMetadata:
+		failHiddenTopics(resp, c.req, c.denied)
+	case c.Key == kafka.KeyFetch && byname.Len(byname.Field(resp, "Responses")) < byname.Len(byname.Field(whole, "Responses")):
+		c.Session.id = 0 // so the client must name its topics again, and learns that it has lost one
+	}
+	return resp, nil
+}
+
+// failHiddenTopics completes the client's copy of a Metadata response, so that each requested topic has a result.
+// The ID of a hidden topic gets the same one as an ID that does not exist.
+func failHiddenTopics(resp, req kwire.Message, denied []string) {
+	topics := byname.Field(resp, "Topics")
+	if byname.Len(byname.Field(req, "Topics")) == len(denied) && len(denied) > 0 {
+		topics.SetZero() // version 0 cannot ask for no topics, and has got all
+	}
+	fail := func(key string, value any, code kerror.Code) {
+		topic := byname.Push(topics, byname.NewElement(topics))
+		topic.FieldByName("Name").SetZero() // null
+		byname.Assign(topic.FieldByName(key), reflect.ValueOf(value))
+		byname.SetInt(topic.FieldByName("ErrorCode"), int64(code))
+	}
+
+	unanswered := map[kwire.UUID]bool{}
+	idOf := func(topic reflect.Value) kwire.UUID { return byname.UUID(topic.FieldByName("TopicId")) }
+	byname.ForEach(byname.Body(req), "Topics", func(topic reflect.Value) { unanswered[idOf(topic)] = true })
+	if delete(unanswered, kwire.UUID{}); len(unanswered) > 0 {
+		byname.ForEach(byname.Body(resp), "Topics", func(topic reflect.Value) { delete(unanswered, idOf(topic)) })
+		byname.ForEach(byname.Body(req), "Topics", func(topic reflect.Value) {
+			if unanswered[idOf(topic)] {
+				fail("TopicId", idOf(topic), kerror.UnknownTopicId)
+			}
+		})
+	}
+
+	for _, name := range denied {
+		fail("Name", name, kerror.TopicAuthorizationFailed)
+	}
+}

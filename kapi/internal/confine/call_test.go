@@ -1,0 +1,149 @@
+package confine
+
+import (
+	"errors"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kreflect"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// allButSecret hides two names.
+func allButSecret(_ kreflect.Entity, name string) bool {
+	return name != "secret" && name != "top_secret"
+}
+
+func newCall(scope Scope, key kafka.Key, version int16) *Call {
+	return &Call{Scope: scope, Session: new(FetchSession), Key: key, Version: version, MaxNames: 3}
+}
+
+func TestPrefixOf(t *testing.T) {
+	for tenant, want := range map[string]string{"Red-9": "Red-9.", "": "", "a.b": "", "a_b": "", "a b": "", "é": ""} {
+		if got, err := PrefixOf(tenant); got != want || (err != nil) != (want == "") {
+			t.Errorf("PrefixOf(%q) = %q, %v, want %q", tenant, got, err, want)
+		}
+	}
+}
+
+func TestScope(t *testing.T) {
+	open, red := Scope{Allow: allButSecret}, Scope{Prefix: "red.", Allow: allButSecret}
+	for name, test := range map[string]struct {
+		scope          Scope
+		kind           kreflect.Entity
+		atBroker, want string // want is empty for a hidden name
+	}{
+		"allowed":                      {open, kreflect.TopicName, "orders", "orders"},
+		"denied":                       {open, kreflect.GroupID, "secret", ""},
+		"internal topic":               {open, kreflect.TopicName, "__consumer_offsets", ""},
+		"group with such a name":       {open, kreflect.GroupID, "__consumer_offsets", "__consumer_offsets"},
+		"tenant's topic of that name":  {red, kreflect.TopicName, "red.__consumer_offsets", "__consumer_offsets"},
+		"another tenant's":             {red, kreflect.TopicName, "reddish.orders", ""},
+		"judged without its prefix":    {red, kreflect.TopicName, "red.secret", ""},
+		"only the first prefix counts": {red, kreflect.TopicName, "red.red.a", "red.a"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			got, keep := test.scope.toClient(test.kind, test.atBroker)
+
+			if keep != (test.want != "") || keep && got != test.want {
+				t.Errorf("got %q and %t, want %q", got, keep, test.want)
+			}
+		})
+	}
+}
+
+func TestToBroker(t *testing.T) {
+	for name, test := range map[string]struct {
+		groups, want []string
+		err          error
+	}{
+		"as many as it may have": {groups: []string{"a", "b", "c"}, want: []string{"red.a", "red.b", "red.c"}},
+		"one more":               {groups: []string{"a", "b", "c", "d"}, err: errTooManyNames},
+		"one is denied":          {groups: []string{"a", "secret", "b"}, err: kerror.GroupAuthorizationFailed.Err()},
+	} {
+		t.Run(name, func(t *testing.T) {
+			call := newCall(Scope{Prefix: "red.", Allow: allButSecret}, kafka.KeyDeleteGroups, 2)
+
+			inner, err := call.ToBroker(new(kafka.RequestHeader), &kafka.DeleteGroupsRequest{GroupsNames: test.groups})
+
+			if !errors.Is(err, test.err) {
+				t.Fatalf("got the error %v, want %v", err, test.err)
+			}
+			if err != nil {
+				return
+			}
+			if diff := cmp.Diff(test.want, inner.(*kafka.DeleteGroupsRequest).GroupsNames); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
+func TestFetchSession(t *testing.T) {
+	const refused = -1
+	for name, test := range map[string]struct {
+		topic     string // in an earlier response, which starts session 7; empty for no response
+		id, epoch int32
+		want      int32 // the ID that the broker gets
+	}{
+		"no session":                   {"", 0, 0, 0},
+		"that of another connection":   {"", 7, 1, refused},
+		"its own":                      {"orders", 7, 1, 7},
+		"closing its own":              {"orders", 7, -1, 7},
+		"another":                      {"orders", 8, 1, refused},
+		"replacing another":            {"orders", 8, 0, 0},
+		"closing another":              {"orders", 8, -1, 0},
+		"its own, with a hidden topic": {"secret", 7, 1, refused},
+	} {
+		t.Run(name, func(t *testing.T) {
+			call, req := newCall(Scope{Allow: allButSecret}, kafka.KeyFetch, 12), kafka.NewFetchRequest()
+			if test.topic != "" {
+				call.ToBroker(new(kafka.RequestHeader), req)
+				call.ToClient(&kafka.FetchResponse{SessionId: 7, Responses: []kafka.FetchResponseFetchableTopicResponse{{Topic: test.topic}}})
+			}
+			req.SessionId, req.SessionEpoch = test.id, test.epoch
+
+			inner, err := call.ToBroker(new(kafka.RequestHeader), req)
+
+			got := int32(refused)
+			if !errors.Is(err, kerror.FetchSessionIdNotFound.Err()) {
+				got = inner.(*kafka.FetchRequest).SessionId
+			}
+			if got != test.want {
+				t.Errorf("got session %d, want %d", got, test.want)
+			}
+		})
+	}
+}
+
+func TestExcess(t *testing.T) {
+	configs := func(types ...int8) kwire.Message {
+		req := new(kafka.DescribeConfigsRequest)
+		for _, t := range types {
+			req.Resources = append(req.Resources, kafka.DescribeConfigsRequestResource{ResourceType: t})
+		}
+		return req
+	}
+	for name, test := range map[string]struct {
+		req  kwire.Message
+		want kerror.Code
+	}{
+		"consumer":                   {&kafka.FetchRequest{ReplicaId: -1}, kerror.None},
+		"replica 0":                  {&kafka.FetchRequest{ReplicaId: 0}, kerror.ClusterAuthorizationFailed},
+		"coordinator of transaction": {&kafka.FindCoordinatorRequest{KeyType: 1}, kerror.None},
+		"coordinator of share state": {&kafka.FindCoordinatorRequest{KeyType: 2}, kerror.ClusterAuthorizationFailed},
+		"empty pattern":              {&kafka.ConsumerGroupHeartbeatRequest{SubscribedTopicRegex: kwire.StringOf("")}, kerror.None},
+		"pattern":                    {&kafka.ConsumerGroupHeartbeatRequest{SubscribedTopicRegex: kwire.StringOf(".")}, kerror.InvalidRegularExpression},
+		"configurations of topics":   {configs(2, 2), kerror.None},
+		"and of a group":             {configs(2, 32, 2), kerror.ClusterAuthorizationFailed},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if err := Excess(kafka.Key(test.req.Info().APIKey), test.req); !errors.Is(err, test.want.Err()) {
+				t.Errorf("got %v, want %v", err, test.want)
+			}
+		})
+	}
+}

@@ -1,0 +1,36 @@
+package names
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kreflect"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+func addPrefix(_ kreflect.Entity, name string) (string, bool) { return "red." + name, true }
+
+func cutPrefix(_ kreflect.Entity, name string) (string, bool) { return strings.CutPrefix(name, "red.") }
+
+// A gateway must restore the bytes of any member's data, even if they only look like a consumer's.
+func FuzzMemberData(f *testing.F) {
+	f.Add([]byte("\x00\x00" + "\x00\x00\x00\x01\x00\x01a\x00\x00\x00\x00" + "\xff\xff\xff\xff" + "rest"))
+	f.Add([]byte("\x7f\xff\x00\x00\x00\x01"))
+	f.Fuzz(func(t *testing.T, data []byte) {
+		original := slices.Clone(data)
+		var m kwire.Message = &kafka.SyncGroupResponse{Assignment: data}
+
+		for _, rename := range []Func{addPrefix, cutPrefix} {
+			var err error
+			if m, err = Rename(m, new(kafka.SyncGroupRequest), 3, rename); err != nil {
+				return
+			}
+		}
+
+		if got := m.(*kafka.SyncGroupResponse).Assignment; !slices.Equal(got, original) || !slices.Equal(data, original) {
+			t.Errorf("%x has become %x, and the input is now %x", original, got, data)
+		}
+	})
+}

@@ -1,0 +1,67 @@
+package sasl
+
+import (
+	"context"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"strings"
+)
+
+// A scramServer is one exchange of RFC 5802.
+type scramServer struct {
+	server    *Server
+	mechanism string
+	ownNonce  string
+
+	// challenge sets these.
+	header, user, clientNonce, transcript string
+	verifier                              *verifier
+	rejection                             error
+}
+
+// challenge takes "n,,n=USER,r=NONCE", and ignores optional extensions after it.
+func (s *scramServer) challenge(ctx context.Context, token string) (_ Outcome, err error) {
+	actAs, first, isValid := cutGS2Header(token)
+	name, rest, hasName := cutAttribute(first, "n=")
+	nonce, _, hasNonce := cutAttribute(rest, "r=")
+	user, isName := unescapeName(name)
+	if !isValid || !hasName || !isName || !hasNonce || nonce == "" {
+		return Outcome{}, errMalformedToken
+	}
+	if actAs != "" && actAs != user {
+		return Outcome{}, errOtherIdentity
+	}
+
+	if s.verifier, s.rejection, err = s.server.verifierOf(ctx, user, s.mechanism); err != nil {
+		return Outcome{}, err
+	}
+	salt := base64.StdEncoding.EncodeToString(s.verifier.salt)
+	reply := fmt.Sprintf("r=%s%s,s=%s,i=%d", nonce, s.ownNonce, salt, s.verifier.iterations)
+	s.header, s.user, s.clientNonce = strings.TrimSuffix(token, first), user, nonce
+	s.transcript = first + "," + reply
+	return Outcome{Reply: reply, Next: s.verify}, nil
+}
+
+// verify takes "c=HEADER,r=NONCE,p=PROOF", which may have extensions before the proof.
+func (s *scramServer) verify(_ context.Context, token string) (Outcome, error) {
+	v, encode := s.verifier, base64.StdEncoding.EncodeToString
+	last, encodedProof, _ := strings.Cut(token, ",p=")
+	header, rest, hasHeader := cutAttribute(last, "c=")
+	nonce, _, hasNonce := cutAttribute(rest, "r=")
+	proof, err := base64.StdEncoding.DecodeString(encodedProof)
+	if !hasHeader || header != encode([]byte(s.header)) || !hasNonce || err != nil || len(proof) != v.hash().Size() {
+		return Outcome{}, errMalformedToken
+	}
+
+	// Older versions of librdkafka repeat their own part.
+	if want := s.clientNonce + s.ownNonce; nonce != want && nonce != s.clientNonce+want {
+		return Outcome{}, errors.New("the proof is for another exchange")
+	}
+
+	transcript := s.transcript + "," + last
+	if !v.acceptsKey(v.hash.mask(proof, v.storedKey, transcript)) {
+		return Outcome{}, s.rejection
+	}
+	return Outcome{Reply: "v=" + encode(v.hash.sign(v.serverKey, transcript)), Principal: s.user}, nil
+}
