@@ -1,34 +1,43 @@
 package codegen
 
 import (
+	"bytes"
+	"cmp"
 	"fmt"
+	"go/parser"
+	"go/token"
 	"maps"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/kgen-go/kgen/internal/codegen/output"
+	"github.com/kgen-go/kgen/internal/gotool/gofile"
+	"github.com/kgen-go/kgen/internal/text/phrase"
 	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // Kept holds the stale files that -keep-stale leaves in a package, and what they declare.
 type Kept struct {
-	files []output.File
+	old   []output.File // all old files
+	files []output.File // the stale ones
 	code  *userCode
 }
 
 // ParseKept parses the old files of package pkg that the new files do not replace.
 func ParseKept(pkg string, old, files []output.File) Kept {
 	stale := without(old, files)
-	return Kept{files: stale, code: parseUserCode(pkg, "", stale, "")}
+	return Kept{old: old, files: stale, code: parseUserCode(pkg, "", stale, "")}
 }
 
-// Check returns an error if a stale file declares the same name as one of the new files,
-// as it does if -file changes, or if only one of the two is from -templates-only.
+// Check returns an error if the stale files cannot be in one package with the new files.
 func (k Kept) Check(files []output.File) error {
-	if err := checkNoMixture(k.files, files); err != nil {
-		return err
-	}
+	return cmp.Or(checkNoMixture(k.files, files), k.checkNames(files), k.checkPackage(files), k.checkGeneration())
+}
 
+// checkNames returns an error if a stale file declares the same name as a new one, as it does if -file changes.
+func (k Kept) checkNames(files []output.File) error {
 	affected := k.code.parseAffected(files)
 	for _, i := range slices.Sorted(maps.Keys(affected)) {
 		condition := affected[i].condition()
@@ -40,6 +49,68 @@ func (k Kept) Check(files []output.File) error {
 		}
 	}
 	return nil
+}
+
+// checkPackage returns an error if a stale codec has the old name of the package.
+func (k Kept) checkPackage(files []output.File) error {
+	i := slices.IndexFunc(files, func(f output.File) bool { return generationLine.Match(f.Content) })
+	if i < 0 {
+		return nil // there is no codec
+	}
+	name := packageOf(files[i])
+
+	isInOther := func(f output.File) bool { return hasCodec(f) && packageOf(f) != name }
+	return k.refuse(isInOther, "would not be in package "+name)
+}
+
+// packageOf returns the name in the package clause of f, or "" if it has none.
+func packageOf(f output.File) string {
+	parsed, err := parser.ParseFile(token.NewFileSet(), f.Name, f.Content, parser.PackageClauseOnly)
+	if err != nil {
+		return ""
+	}
+	return parsed.Name.Name
+}
+
+// oldestGeneration is the number of the oldest constant, such as Generation6, that package codec has.
+const oldestGeneration = 6
+
+// generationLine matches the line with which a registry refers to such a constant.
+var generationLine = regexp.MustCompile(`(?m)^const _ = codec\.Generation(\d+)`)
+
+// checkGeneration returns an error if a stale file has a codec that the runtime no longer supports.
+// Only the registry names the generation, so this must stop the run that would replace it.
+func (k Kept) checkGeneration() error {
+	if !slices.ContainsFunc(k.old, isUnsupportedRegistry) {
+		return nil
+	}
+	return k.refuse(hasCodec, "would not compile with this version of kgen")
+}
+
+func hasCodec(f output.File) bool { return bytes.Contains(f.Content, []byte(`/kwire/codec"`)) }
+
+func isUnsupportedRegistry(f output.File) bool {
+	match := generationLine.FindSubmatch(f.Content)
+	if match == nil {
+		return false
+	}
+	generation, _ := strconv.Atoi(string(match[1]))
+	return generation < oldestGeneration
+}
+
+// refuse returns an error that names the stale Go files for which isBroken is true, or nil if there are none.
+func (k Kept) refuse(isBroken func(output.File) bool, problem string) error {
+	var names []string
+	for _, f := range k.files {
+		if gofile.IsSource(f.Name) && isBroken(f) {
+			names = append(names, f.Name)
+		}
+	}
+	if len(names) == 0 {
+		return nil
+	}
+	return fmt.Errorf("-keep-stale would keep %s, which %s; generate those messages once more, or delete their files",
+		printable.Line(phrase.And(names)), problem)
 }
 
 // WithoutJSON returns the names of the stale files whose structs have no UnmarshalJSON.
