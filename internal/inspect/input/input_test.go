@@ -60,6 +60,12 @@ func TestAuto(t *testing.T) {
 		"special characters after the bytes": "" +
 			"00000000: 00 00 00 21 00 15 00 02 20 63 61 66 65 20 62 61  ···!···· cafe ba\n" +
 			"00000010: 62 65 20 02                                      be ·\n",
+		"control characters after the bytes": "" +
+			"00000000   00 00 00 21 00 15 00 02 20 63 61 66 65 20 62 61  ...!.\x15.\x02 cafe ba\r\n" +
+			"00000010   62 65 20 02                                      be \x02\r\n",
+		"Windows-1252 after the bytes": "" +
+			"00000000   00 00 00 21 00 15 00 02 20 63 61 66 65 20 62 61  \xb7\xb7\xb7!\xb7\xb7\xb7\xb7 cafe ba\r\n" +
+			"00000010   62 65 20 02                                      be \xb7\r\n",
 		"a test in Go": "// The header and the body.\nvar request = []byte{\n" +
 			"\t0x00, 0x00, 0x00, 0x21, // size\n" +
 			"\t0x00, 0x15, 0x00, 0x02, /* key,\n version */\n" +

@@ -25,10 +25,10 @@ const foreign = '?'
 
 // asText converts text to ASCII and replaces other characters by foreign. It
 // supports UTF-8, and UTF-16 with a byte order mark, which tools on Windows
-// write.
+// write. Binary data may be a dump with any bytes in its text column, so it is converted too, unless it has a NUL.
 func asText(text []byte) (string, kind) {
-	converted, isText := toUTF8(text)
-	if !isText {
+	converted, hasNUL := toUTF8(text)
+	if hasNUL {
 		return "", binaryData
 	}
 
@@ -58,24 +58,25 @@ func asText(text []byte) (string, kind) {
 	if spaces && found == asciiText && strings.ContainsAny(plain, `"'`) {
 		found = nonASCIIText // the space may be one of the bytes
 	}
-	if found == binaryData && !utf8.Valid(text) {
-		found = nonASCIIText // PowerShell puts control characters in the text column of its dumps
-	}
 	return plain, found
 }
 
-// toUTF8 returns the text in data. It gives up at the first NUL or invalid character,
-// so that large binary input is not copied.
-func toUTF8(data []byte) (text []byte, isText bool) {
+// toUTF8 returns the text in data, with a control character for each invalid byte.
+// It gives up at the first NUL, so that large binary input is not copied.
+func toUTF8(data []byte) (text []byte, hasNUL bool) {
+	const substitute = '\x1a'
+
 	var converted bytes.Buffer
 	r := bufio.NewReader(transform.NewReader(bytes.NewReader(data), textunicode.BOMOverride(transform.Nop)))
 	for {
 		c, size, err := r.ReadRune()
 		switch {
 		case err != nil: // only the end of data
-			return converted.Bytes(), true
-		case c == 0, c == utf8.RuneError && size == 1:
-			return nil, false
+			return converted.Bytes(), false
+		case c == 0:
+			return nil, true
+		case c == utf8.RuneError && size == 1:
+			c = substitute
 		}
 		converted.WriteRune(c)
 	}
