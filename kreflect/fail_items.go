@@ -35,7 +35,7 @@ func (m matcher) findItems(to *Field, parent *Struct) []itemSource {
 func (m matcher) sources(to *Field, arrays ...*Field) []itemSource {
 	var all []itemSource
 	for _, from := range arrays {
-		all = append(all, itemSource{array: from, plan: m.planResult(to.Struct, from)})
+		all = append(all, itemSource{array: from.list(), plan: m.planResult(to.Struct, from)})
 	}
 	return all
 }
@@ -71,7 +71,7 @@ func (m matcher) similarWithin(to *Field, arrays []*Field) (sources []itemSource
 			continue
 		}
 		if inner := slices.DeleteFunc(m.candidates(to, outer.Struct), isUnrelated); len(inner) > 0 {
-			sources = append(sources, itemSource{array: outer, nested: m.sources(to, inner...)})
+			sources = append(sources, itemSource{array: outer.list(), nested: m.sources(to, inner...)})
 		}
 	}
 	return sources

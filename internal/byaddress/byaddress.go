@@ -1,0 +1,203 @@
+// Package byaddress reaches the fields of structs by their offsets. It serves the loops over all partitions of a
+// message whose type is known only at run time, in which package reflect takes several times as long.
+//
+// A caller finds each field once for a type, and gets none if the type does not fit:
+//
+//	partitions, _ := byaddress.FindList(topicType, 1)
+//	index, _ := byaddress.FindField[int32](partitions.Elem(), 0)
+//	*index.In(partitions.In(topic).At(3)) = 7
+//
+// No pointer leaves this package without its type, so its callers need no package unsafe. An index that is
+// out of range panics, and so does the use of a field with a struct of another type.
+package byaddress
+
+import (
+	"reflect"
+	"sync"
+	"unsafe"
+)
+
+const misuse = "byaddress: the value has another type, or is out of range"
+
+// A Type describes a Go type. There is only one for each.
+type Type struct {
+	goType      reflect.Type
+	size        uintptr
+	setDefaults func(unsafe.Pointer) // nil if the type lacks the method
+}
+
+var types sync.Map // reflect.Type -> *Type
+
+// TypeOf returns the description of t.
+func TypeOf(t reflect.Type) *Type {
+	if known, found := types.Load(t); found {
+		return known.(*Type)
+	}
+
+	described := &Type{goType: t, size: t.Size()}
+	if pointer := reflect.PointerTo(t); pointer.Implements(reflect.TypeFor[interface{ SetDefaults() }]()) {
+		// The method is a func(*T), which is called like a function of any other pointer.
+		method, _ := pointer.MethodByName("SetDefaults")
+		reflect.NewAt(method.Type, unsafe.Pointer(&described.setDefaults)).Elem().Set(method.Func)
+	}
+	known, _ := types.LoadOrStore(t, described)
+	return known.(*Type)
+}
+
+// Reflect returns the type that t describes.
+func (t *Type) Reflect() reflect.Type { return t.goType }
+
+// Single returns a sequence of only v, which must be addressable and have the type t.
+func (t *Type) Single(v reflect.Value) Rows {
+	if v.Type() != t.goType {
+		panic(misuse)
+	}
+	return Rows{unsafe.Pointer(v.UnsafeAddr()), 1, t}
+}
+
+// find returns the type and the offset of a field, which index selects as in [reflect.Type.FieldByIndex].
+// The type is nil if there is no such field, or if the way to it leads through a pointer.
+func (t *Type) find(index []int) (field reflect.Type, offset uintptr) {
+	field = t.goType
+	for _, i := range index {
+		if field.Kind() != reflect.Struct || i < 0 || i >= field.NumField() {
+			return nil, 0
+		}
+		f := field.Field(i)
+		field, offset = f.Type, offset+f.Offset
+	}
+	return field, offset
+}
+
+// A Row is a value in memory, such as a struct in a slice.
+type Row struct {
+	at  unsafe.Pointer
+	typ *Type
+}
+
+// Reflect returns the value, which can be set.
+func (r Row) Reflect() reflect.Value { return reflect.NewAt(r.typ.goType, r.at).Elem() }
+
+// Rows are the elements of a slice. The zero value has none.
+type Rows struct {
+	first unsafe.Pointer
+	len   int
+	typ   *Type
+}
+
+// Len returns the number of rows.
+func (r Rows) Len() int { return r.len }
+
+// At returns row i.
+func (r Rows) At(i int) Row {
+	if uint(i) >= uint(r.len) {
+		panic(misuse)
+	}
+	return Row{unsafe.Add(r.first, uintptr(i)*r.typ.size), r.typ}
+}
+
+// Cut splits r after n rows.
+func (r Rows) Cut(n int) (head, rest Rows) {
+	if n == r.len {
+		return r, Rows{} // a pointer must not point behind its allocation
+	}
+	return Rows{r.first, n, r.typ}, Rows{r.At(n).at, r.len - n, r.typ}
+}
+
+// SetDefaults calls that method of each row, if their type has it.
+func (r Rows) SetDefaults() {
+	for i := 0; i < r.len && r.typ.setDefaults != nil; i++ {
+		r.typ.setDefaults(r.At(i).at)
+	}
+}
+
+// A Field is a field of type T in one type of struct. The zero value stands for a missing field.
+type Field[T any] struct {
+	owner  *Type
+	offset uintptr
+}
+
+// FindField returns the field of t that index selects, as in [reflect.Type.FieldByIndex]. Without an index, that
+// is the whole value. It must have the type T or, if T is a signed integer, another name for the same integer.
+func FindField[T any](t *Type, index ...int) (_ Field[T], fits bool) {
+	field, offset := t.find(index)
+	want := reflect.TypeFor[T]()
+	isInteger := reflect.Int8 <= want.Kind() && want.Kind() <= reflect.Int64
+	if field == want || field != nil && isInteger && field.Kind() == want.Kind() {
+		return Field[T]{t, offset}, true
+	}
+	return Field[T]{}, false
+}
+
+// Exists reports whether f is not the zero value.
+func (f Field[T]) Exists() bool { return f.owner != nil }
+
+// In returns the address of the field in r, or nil if the field is missing.
+func (f Field[T]) In(r Row) *T {
+	if f.owner == nil {
+		return nil
+	}
+	if r.typ != f.owner {
+		panic(misuse)
+	}
+	return (*T)(unsafe.Add(r.at, f.offset))
+}
+
+// sliceHeader is the memory layout of a slice of any type.
+type sliceHeader struct {
+	data     unsafe.Pointer
+	len, cap int
+}
+
+// A List is a field that is a slice, in one type of struct.
+type List struct {
+	header Field[sliceHeader]
+	slice  reflect.Type
+	elem   *Type
+	empty  unsafe.Pointer // the data of a slice that is empty, but not nil
+}
+
+// FindList is like [FindField] for a slice of any type.
+func FindList(t *Type, index ...int) (_ *List, fits bool) {
+	slice, offset := t.find(index)
+	if slice == nil || slice.Kind() != reflect.Slice {
+		return nil, false
+	}
+	return &List{
+		header: Field[sliceHeader]{t, offset},
+		slice:  slice,
+		elem:   TypeOf(slice.Elem()),
+		empty:  reflect.MakeSlice(slice, 0, 0).UnsafePointer(),
+	}, true
+}
+
+// Elem returns the type of the list's elements.
+func (l *List) Elem() *Type { return l.elem }
+
+// In returns the elements of the list in r.
+func (l *List) In(r Row) Rows {
+	header := l.header.In(r)
+	return Rows{header.data, header.len, l.elem}
+}
+
+// Set makes the list in r consist of the given elements, and never nil. It has no spare
+// capacity, so an append to it does not overwrite the rows that follow.
+func (l *List) Set(r Row, elements Rows) {
+	switch header := l.header.In(r); {
+	case elements.len == 0:
+		*header = sliceHeader{data: l.empty}
+	case elements.typ == l.elem:
+		*header = sliceHeader{elements.first, elements.len, elements.len}
+	default:
+		panic(misuse)
+	}
+}
+
+// Make sets the list in r to n new elements with zero values, and returns them.
+func (l *List) Make(r Row, n int) Rows {
+	header := l.header.In(r)
+	*header = sliceHeader{data: l.empty}
+	reflect.NewAt(l.slice, unsafe.Pointer(header)).Elem().Grow(n) // unlike MakeSlice, it allocates no header
+	header.len, header.cap = n, n
+	return Rows{header.data, n, l.elem}
+}
