@@ -25,9 +25,7 @@ func fieldAt[T any](t reflect.Type, index ...int) byaddress.Field[T] {
 func codeStep(to *Field) fillStep {
 	field := fieldAt[kerror.Code](to.owner, to.index)
 	return func(results, _ byaddress.Rows, code kerror.Code) {
-		for i := range results.Len() {
-			*field.In(results.At(i)) = code
-		}
+		fillColumn(field.Of(results), code)
 	}
 }
 
@@ -48,10 +46,12 @@ func constantStep(to *Field, value reflect.Value) fillStep {
 
 func assignStep[T any](to *Field, value T) fillStep {
 	field := fieldAt[T](to.owner, to.index)
-	return func(results, _ byaddress.Rows, _ kerror.Code) {
-		for i := range results.Len() {
-			*field.In(results.At(i)) = value
-		}
+	return func(results, _ byaddress.Rows, _ kerror.Code) { fillColumn(field.Of(results), value) }
+}
+
+func fillColumn[T any](column byaddress.Column[T], value T) {
+	for i := range column.Len() {
+		*column.At(i) = value
 	}
 }
 
@@ -83,7 +83,13 @@ func copyStep(to *Field, from itemValue, nonNull bool) fillStep {
 }
 
 func copyValueStep[T any](to *Field, from itemValue) fillStep {
-	return convertStep(to, from, func(value T) T { return value })
+	target, source := fieldAt[T](to.owner, to.index), fieldAt[T](from.item, from.index...)
+	return func(results, items byaddress.Rows, _ kerror.Code) {
+		targets, sources := target.Of(results), source.Of(items)
+		for i := range targets.Len() {
+			*targets.At(i) = *sources.At(i)
+		}
+	}
 }
 
 // copyStringStep converts between string and NullString.
@@ -105,8 +111,9 @@ func copyStringStep(to *Field, from itemValue, nonNull bool) fillStep {
 func convertStep[From, To any](to *Field, from itemValue, convert func(From) To) fillStep {
 	target, source := fieldAt[To](to.owner, to.index), fieldAt[From](from.item, from.index...)
 	return func(results, items byaddress.Rows, _ kerror.Code) {
-		for i := range results.Len() {
-			*target.In(results.At(i)) = convert(*source.In(items.At(i)))
+		targets, sources := target.Of(results), source.Of(items)
+		for i := range targets.Len() {
+			*targets.At(i) = convert(*sources.At(i))
 		}
 	}
 }

@@ -5,7 +5,7 @@
 //
 //	partitions, _ := byaddress.FindList(topicType, 1)
 //	index, _ := byaddress.FindField[int32](partitions.Elem(), 0)
-//	*index.In(partitions.In(topic).At(3)) = 7
+//	*index.Of(partitions.In(topic)).At(3) = 7
 //
 // No pointer leaves this package without its type, so its callers need no package unsafe. An index that is
 // out of range panics, and so does the use of a field with a struct of another type.
@@ -17,13 +17,13 @@ import (
 	"unsafe"
 )
 
-const misuse = "byaddress: the value has another type, or is out of range"
+const panicText = "byaddress: the value has another type, or is out of range"
 
 // A Type describes a Go type. There is only one for each.
 type Type struct {
-	goType      reflect.Type
-	size        uintptr
-	setDefaults func(unsafe.Pointer) // nil if the type lacks the method
+	goType, pointer reflect.Type
+	size            uintptr
+	setDefaults     func(unsafe.Pointer) // nil if the type lacks the method
 }
 
 var types sync.Map // reflect.Type -> *Type
@@ -34,10 +34,10 @@ func TypeOf(t reflect.Type) *Type {
 		return known.(*Type)
 	}
 
-	described := &Type{goType: t, size: t.Size()}
-	if pointer := reflect.PointerTo(t); pointer.Implements(reflect.TypeFor[interface{ SetDefaults() }]()) {
+	described := &Type{goType: t, pointer: reflect.PointerTo(t), size: t.Size()}
+	if described.pointer.Implements(reflect.TypeFor[interface{ SetDefaults() }]()) {
 		// The method is a func(*T), which is called like a function of any other pointer.
-		method, _ := pointer.MethodByName("SetDefaults")
+		method, _ := described.pointer.MethodByName("SetDefaults")
 		reflect.NewAt(method.Type, unsafe.Pointer(&described.setDefaults)).Elem().Set(method.Func)
 	}
 	known, _ := types.LoadOrStore(t, described)
@@ -50,9 +50,20 @@ func (t *Type) Reflect() reflect.Type { return t.goType }
 // Single returns a sequence of only v, which must be addressable and have the type t.
 func (t *Type) Single(v reflect.Value) Rows {
 	if v.Type() != t.goType {
-		panic(misuse)
+		panic(panicText)
 	}
 	return Rows{unsafe.Pointer(v.UnsafeAddr()), 1, t}
+}
+
+// Target is like Single for the value that p points to, and faster. The sequence is empty if p is a nil pointer.
+func (t *Type) Target(p any) Rows {
+	if reflect.TypeOf(p) != t.pointer {
+		panic(panicText)
+	}
+	if at := reflect.ValueOf(p).UnsafePointer(); at != nil {
+		return Rows{at, 1, t}
+	}
+	return Rows{}
 }
 
 // find returns the type and the offset of a field, which index selects as in [reflect.Type.FieldByIndex].
@@ -91,7 +102,7 @@ func (r Rows) Len() int { return r.len }
 // At returns row i.
 func (r Rows) At(i int) Row {
 	if uint(i) >= uint(r.len) {
-		panic(misuse)
+		panic(panicText)
 	}
 	return Row{unsafe.Add(r.first, uintptr(i)*r.typ.size), r.typ}
 }
@@ -106,8 +117,12 @@ func (r Rows) Cut(n int) (head, rest Rows) {
 
 // SetDefaults calls that method of each row, if their type has it.
 func (r Rows) SetDefaults() {
-	for i := 0; i < r.len && r.typ.setDefaults != nil; i++ {
-		r.typ.setDefaults(r.At(i).at)
+	if r.len == 0 || r.typ.setDefaults == nil {
+		return
+	}
+	setDefaults, size := r.typ.setDefaults, r.typ.size
+	for i := range uintptr(r.len) {
+		setDefaults(unsafe.Add(r.first, i*size))
 	}
 }
 
@@ -138,9 +153,38 @@ func (f Field[T]) In(r Row) *T {
 		return nil
 	}
 	if r.typ != f.owner {
-		panic(misuse)
+		panic(panicText)
 	}
 	return (*T)(unsafe.Add(r.at, f.offset))
+}
+
+// Of returns the field in each of the rows. For a loop, that is faster than In.
+func (f Field[T]) Of(r Rows) Column[T] {
+	if f.owner == nil || r.len == 0 {
+		return Column[T]{len: r.len}
+	}
+	if r.typ != f.owner {
+		panic(panicText)
+	}
+	return Column[T]{unsafe.Add(r.first, f.offset), r.len, r.typ.size}
+}
+
+// A Column is one field in some rows.
+type Column[T any] struct {
+	first  unsafe.Pointer
+	len    int
+	stride uintptr
+}
+
+// Len returns the number of rows.
+func (c Column[T]) Len() int { return c.len }
+
+// At returns the address of the field in row i, or nil if the field is missing.
+func (c Column[T]) At(i int) *T {
+	if uint(i) >= uint(c.len) {
+		panic(panicText)
+	}
+	return (*T)(unsafe.Add(c.first, uintptr(i)*c.stride))
 }
 
 // sliceHeader is the memory layout of a slice of any type.
@@ -189,7 +233,7 @@ func (l *List) Set(r Row, elements Rows) {
 	case elements.typ == l.elem:
 		*header = sliceHeader{elements.first, elements.len, elements.len}
 	default:
-		panic(misuse)
+		panic(panicText)
 	}
 }
 

@@ -2,9 +2,6 @@ package byname
 
 import "reflect"
 
-// ColumnPointer is like FieldPointer for the field of a column.
-func ColumnPointer[T any](c *Column, v reflect.Value) *T { return pointerTo[T](c.Of(v)) }
-
 // A Path is the index sequence of a field. It has several elements in a struct that
 // embeds a message.
 type Path = []int

@@ -4,7 +4,6 @@ import (
 	"hash/maphash"
 
 	"github.com/kgen-go/kgen/kapi/internal/itemlist"
-	"github.com/kgen-go/kgen/kwire"
 )
 
 // A Hash stands for a partition, so that the server keeps no topic names.
@@ -13,6 +12,7 @@ type Hash struct {
 	index int64 // without padding, a map hashes the struct in one step
 }
 
+// A Set holds partitions.
 type Set map[Hash]bool
 
 var partitionSeed = maphash.MakeSeed()
@@ -31,17 +31,19 @@ func (p Partition) Hash(version int16) Hash {
 // A Hasher hashes the partitions of one message, and each of its topics only once.
 type Hasher struct {
 	Version int16
-	topicID *kwire.UUID // its address tells the topics of a message apart
+	last    Partition // the address of its TopicID tells the topics apart, or their names in a package without IDs
 	topic   uint64
 }
 
+// Hash is like [Partition.Hash].
 func (h *Hasher) Hash(p Partition) Hash {
-	if p.TopicID != h.topicID {
-		h.topicID, h.topic = p.TopicID, p.Hash(h.Version).Topic
+	if p.TopicID != h.last.TopicID || p.Topic != h.last.Topic {
+		h.last, h.topic = p, p.Hash(h.Version).Topic
 	}
 	return Hash{h.topic, int64(p.Index)}
 }
 
+// HashEntry is like [Partition.Hash] for an entry of [Items].
 func HashEntry(e itemlist.Entry, version int16) Hash {
 	return Partition{e.Key.Name, &e.Key.TopicID, e.Key.Number}.Hash(version)
 }

@@ -1,19 +1,13 @@
 package produced
 
 import (
-	"reflect"
-
-	"github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/kapi/internal/apis"
 	"github.com/kgen-go/kgen/kapi/internal/byname"
 	"github.com/kgen-go/kgen/kapi/internal/itemlist"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// This file finds the batches and the results of Produce in any generated package. It reads those of
-// package kafka without reflection, because they are most of a broker's traffic.
-
+// Items describes the lists of Produce.
 var Items = itemlist.List{
 	Request:  itemlist.Shape{List: "TopicData", Name: "Name", Partitions: "PartitionData", Index: "Index"},
 	Response: itemlist.Shape{List: "Responses", Name: "Name", Partitions: "PartitionResponses", Index: "Index"},
@@ -22,7 +16,7 @@ var Items = itemlist.List{
 // A Partition identifies a partition in a Produce request or response.
 type Partition struct {
 	Topic   string
-	TopicID *kwire.UUID // a pointer, because a struct with an array is never passed in registers
+	TopicID *kwire.UUID // read-only; a pointer, because a struct with an array is never passed in registers
 	Index   int32
 }
 
@@ -42,6 +36,7 @@ func (r Result) IsAcknowledged() bool {
 	return *r.Code == kerror.None || *r.Code == kerror.DuplicateSequenceNumber
 }
 
+// Fail sets the code and the message, and removes the offset.
 func (r Result) Fail(code kerror.Code, message string) {
 	*r.Code, *r.Offset = code, -1
 	if r.message != nil {
@@ -51,23 +46,20 @@ func (r Result) Fail(code kerror.Code, message string) {
 
 // EachBatch calls f for each partition in req, if that is a Produce request.
 func EachBatch(req kwire.Message, f func(p Partition, batch []byte)) {
-	if req, isBuiltIn := req.(*kafka.ProduceRequest); isBuiltIn {
-		for i := range req.TopicData {
-			topic := &req.TopicData[i]
-			for j := range topic.PartitionData {
-				p := &topic.PartitionData[j]
-				f(Partition{topic.Name, &topic.TopicId, p.Index}, p.Records)
-			}
-		}
+	l := layoutOf(req)
+	if !l.records.Exists() {
 		return
 	}
 
-	batches := byname.Column{Name: "Records"}
-	eachProducedPartition(req, "TopicData", "PartitionData", func(p Partition, v reflect.Value) {
-		if batch := byname.ColumnPointer[[]byte](&batches, v); batch != nil {
-			f(p, *batch)
+	topics := l.Topics.In(req)
+	for i := range topics.Len() {
+		p, partitions := l.topic(topics.At(i))
+		for j := range partitions.Len() {
+			row := partitions.At(j)
+			p.Index = l.indexIn(row)
+			f(p, *l.records.In(row))
 		}
-	})
+	}
 }
 
 // RecordBytes returns the size of all batches in req, if that is a Produce request.
@@ -76,39 +68,46 @@ func RecordBytes(req kwire.Message) (n int) {
 	return n
 }
 
+// ExpectsNoResponse reports whether req is a Produce request with Acks 0. It may be a nil pointer.
+func ExpectsNoResponse(req kwire.Message) bool {
+	acks := byname.At(req, layoutOf(req).acks)
+	return acks.IsValid() && acks.IsZero()
+}
+
 // EachResult calls f for each partition in resp, if that is a Produce response.
 func EachResult(resp kwire.Message, f func(Result)) {
-	if resp, isBuiltIn := resp.(*kafka.ProduceResponse); isBuiltIn {
-		for i := range resp.Responses {
-			topic := &resp.Responses[i]
-			for j := range topic.PartitionResponses {
-				p := &topic.PartitionResponses[j]
-				f(Result{Partition{topic.Name, &topic.TopicId, p.Index}, &p.ErrorCode, &p.BaseOffset, &p.ErrorMessage, &p.LogAppendTimeMs})
-			}
-		}
+	l := layoutOf(resp)
+	if !l.hasResults() {
 		return
 	}
 
-	codes, offsets, messages := byname.Column{Name: "ErrorCode"}, byname.Column{Name: "BaseOffset"}, byname.Column{Name: "ErrorMessage"}
-	appendTimes := byname.Column{Name: "LogAppendTimeMs"}
-	eachProducedPartition(resp, "Responses", "PartitionResponses", func(p Partition, v reflect.Value) {
-		code, offset := byname.ColumnPointer[kerror.Code](&codes, v), byname.ColumnPointer[int64](&offsets, v)
-		if code != nil && offset != nil {
-			f(Result{p, code, offset, byname.ColumnPointer[kwire.NullString](&messages, v), byname.ColumnPointer[int64](&appendTimes, v)})
+	topics := l.Topics.In(resp)
+	for i := range topics.Len() {
+		p, partitions := l.topic(topics.At(i))
+		for j := range partitions.Len() {
+			row := partitions.At(j)
+			p.Index = l.indexIn(row)
+			f(Result{p, l.code.In(row), l.offset.In(row), l.message.In(row), l.appendTime.In(row)})
 		}
-	})
+	}
 }
 
-func eachProducedPartition(m kwire.Message, topics, partitions string, f func(Partition, reflect.Value)) {
-	if !apis.BelongsTo(m, kafka.KeyProduce) {
+// EachOffset is like EachResult for only the offsets, and faster.
+func EachOffset(resp kwire.Message, f func(offset *int64)) {
+	l := layoutOf(resp)
+	if !l.hasResults() {
 		return
 	}
 
-	indexes := byname.Column{Name: "Index"}
-	byname.ForEach(byname.Body(m), topics, func(topic reflect.Value) {
-		name, id := byname.String(topic.FieldByName("Name")).Value, byname.UUID(topic.FieldByName("TopicId"))
-		byname.ForEach(topic, partitions, func(v reflect.Value) {
-			f(Partition{name, &id, int32(byname.Int(indexes.Of(v)))}, v)
-		})
-	})
+	topics := l.Topics.In(resp)
+	for i := range topics.Len() {
+		offsets := l.offset.Of(l.Partitions.In(topics.At(i)))
+		for j := range offsets.Len() {
+			f(offsets.At(j))
+		}
+	}
 }
+
+// Check returns an error if m belongs to Produce, and one of the fields that this package needs has a foreign type.
+// The other functions take such a field for missing.
+func Check(m kwire.Message) error { return layoutOf(m).Misfit }

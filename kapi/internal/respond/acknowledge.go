@@ -20,15 +20,30 @@ const offsetNotSet = math.MinInt64
 const offsetNotSetText = "the handler set neither BaseOffset nor ErrorCode; " +
 	"to acknowledge a batch, set BaseOffset in its result, to -1 if it has no offset"
 
-func markOffsetsNotSet(resp kwire.Message) {
-	produced.EachResult(resp, func(r produced.Result) { *r.Offset = offsetNotSet })
+// markOffsetsNotSet returns the number of results.
+func markOffsetsNotSet(resp kwire.Message) (results int) {
+	produced.EachOffset(resp, func(offset *int64) {
+		*offset = offsetNotSet
+		results++
+	})
+	return results
+}
+
+// hasAllOffsets reports whether the handler has kept all results, and set their offsets.
+func (d *Draft) hasAllOffsets() bool {
+	results, allAreSet := 0, true
+	produced.EachOffset(d.Resp, func(offset *int64) {
+		results++
+		allAreSet = allAreSet && *offset != offsetNotSet
+	})
+	return allAreSet && results >= d.batches
 }
 
 // failBatchesWithoutOffset fails the batches of a Produce request whose results the handler has left
 // untouched or has removed. It changes untouched ones in place, because the server has created them.
 // The result is the handler's mistake, for the log, or nil.
 func (d *Draft) failBatchesWithoutOffset(isWithheld bool) (mistake error) {
-	if d.rules.key != kafka.KeyProduce {
+	if d.rules.key != kafka.KeyProduce || d.hasAllOffsets() {
 		return nil
 	}
 

@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi/internal/apis"
 	"github.com/kgen-go/kgen/kapi/internal/byname"
 	"github.com/kgen-go/kgen/kapi/internal/errcodes"
@@ -27,56 +26,14 @@ import (
 //
 // Results that have no key, as in CreateAcls, match by their order.
 
-// A prefilledList is a list of results in a response, and its length before the handler ran.
-type prefilledList struct {
-	list   reflect.Value
-	length int
-}
-
-func (l prefilledList) hasGrown() bool { return l.list.Len() > l.length }
-
-// noteLengths must precede the handler. For Produce and Fetch in package kafka, the request has the lengths.
-func (d *Draft) noteLengths() {
-	switch d.req.(type) {
-	case *kafka.ProduceRequest, *kafka.FetchRequest:
-	default:
-		d.lists = appendLists(nil, byname.Body(d.Resp), errcodes.TreeOf(d.Resp))
-	}
-}
-
-// hasAppended reports whether the handler has made a prefilled list longer.
-func (d *Draft) hasAppended() bool {
-	switch req := d.req.(type) {
-	case *kafka.ProduceRequest:
-		return outgrowsProduce(req, d.Resp.(*kafka.ProduceResponse))
-	case *kafka.FetchRequest:
-		return outgrowsFetch(req, d.Resp.(*kafka.FetchResponse))
-	}
-	return slices.ContainsFunc(d.lists, prefilledList.hasGrown)
-}
-
-// appendLists appends the lists of results in v that are not empty, at any depth.
-func appendLists(lists []prefilledList, v reflect.Value, tree *errcodes.Tree) []prefilledList {
-	for _, nested := range tree.Nested {
-		list := v.FieldByIndex(nested.Index)
-		if byname.Len(list) > 0 {
-			lists = append(lists, prefilledList{list, list.Len()})
-		}
-		for i := 0; len(nested.Nested) > 0 && i < byname.Len(list); i++ {
-			lists = appendLists(lists, list.Index(i), nested)
-		}
-	}
-	return lists
-}
-
 // placeAppended moves appended results to their places. It returns an error for a failure that has none.
 func (d *Draft) placeAppended() error {
-	if !d.hasAppended() {
+	if !d.rules.lists.outgrow(d.Resp, &d.lengths) {
 		return nil
 	}
 
 	p := placer{isPrivate: d.rules.key == apis.PrivateKey}
-	p.placeIn(byname.Body(d.Resp), byname.Body(d.rules.prefill(d.req, d.version).Resp), errcodes.TreeOf(d.Resp))
+	p.placeIn(byname.Body(d.Resp), byname.Body(d.rules.prefill(d.req, d.version).Resp), d.rules.codes)
 	return p.unplaced.Err()
 }
 

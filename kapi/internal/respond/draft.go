@@ -1,6 +1,8 @@
 package respond
 
 import (
+	"cmp"
+	"fmt"
 	"reflect"
 	"sync"
 
@@ -9,6 +11,7 @@ import (
 	"github.com/kgen-go/kgen/kapi/internal/byname"
 	"github.com/kgen-go/kgen/kapi/internal/errcodes"
 	"github.com/kgen-go/kgen/kapi/internal/legacy"
+	"github.com/kgen-go/kgen/kapi/internal/produced"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
@@ -26,11 +29,25 @@ type Rules struct {
 	like            kwire.Message // only its type matters
 	currentFields   bool          // see usesCurrentFields
 	codes           *errcodes.Tree
+	lists           resultLists
 	warnOfNoBrokers sync.Once
 }
 
+// NewRules returns the rules for messages of the same types as req and resp. It panics if they belong to
+// Produce or Fetch, and have a field of a foreign type, because the rules would then protect nothing.
 func NewRules(key kafka.Key, req, resp kwire.Message) *Rules {
-	return &Rules{key: key, like: resp, currentFields: usesCurrentFields(req), codes: errcodes.TreeOf(resp)}
+	if err := cmp.Or(produced.Check(req), produced.Check(resp), fetchLayoutOf(resp).Misfit); err != nil {
+		panic(fmt.Sprintf("kapi: cannot handle %T: %v", req, err))
+	}
+
+	codes := errcodes.TreeOf(resp)
+	return &Rules{
+		key:           key,
+		like:          resp,
+		currentFields: usesCurrentFields(req),
+		codes:         codes,
+		lists:         findResultLists(resp, codes),
+	}
 }
 
 // A Draft is a response on its way to a handler and back.
@@ -38,15 +55,16 @@ type Draft struct {
 	rules     *Rules
 	req, Resp kwire.Message
 	version   int16
-	lists     []prefilledList // see noteLengths
-	carriers  int             // the result of legacy.GroupErrorCarriers before the handler ran
-	Mistake   error           // of the handler, for Server.Log
+	batches   int     // of Produce before the handler ran
+	lengths   lengths // of the lists of results before the handler ran
+	carriers  int     // the result of legacy.GroupErrorCarriers before the handler ran
+	Mistake   error   // of the handler, for Server.Log
 }
 
 // Start returns the response that the handler starts with.
 func (h *Rules) Start(req kwire.Message, version int16) Draft {
 	d := h.prefill(req, version)
-	d.noteLengths()
+	h.lists.note(&d.lengths, d.Resp)
 	return d
 }
 
@@ -65,10 +83,10 @@ func (d *Draft) Finish(handlerErr error, isWithheld bool) (kwire.Message, error)
 }
 
 func (h *Rules) prefill(req kwire.Message, version int16) Draft {
-	resp := h.outline(req, version)
+	resp, batches := h.outline(req, version), 0
 	switch h.key {
 	case kafka.KeyProduce:
-		markOffsetsNotSet(resp)
+		batches = markOffsetsNotSet(resp)
 	case kafka.KeyOffsetFetch:
 		markNoCommits(resp, "Groups.Topics.Partitions", "CommittedOffset")
 		markNoCommits(resp, "Topics.Partitions", "CommittedOffset")
@@ -80,6 +98,7 @@ func (h *Rules) prefill(req kwire.Message, version int16) Draft {
 		req:      req,
 		Resp:     resp,
 		version:  version,
+		batches:  batches,
 		carriers: legacy.GroupErrorCarriers(resp, version),
 	}
 }
@@ -87,18 +106,12 @@ func (h *Rules) prefill(req kwire.Message, version int16) Draft {
 // markNoCommits makes the partitions in resp say that they have no committed offset. The
 // default would be a commit at offset 0.
 func markNoCommits(resp kwire.Message, partitions, offset string) {
-	byname.ForEach(byname.Body(resp), partitions, func(p reflect.Value) { byname.SetInt(p.FieldByName(offset), -1) })
+	offsets := byname.Column{Name: offset}
+	byname.ForEach(byname.Body(resp), partitions, func(p reflect.Value) { byname.SetInt(offsets.Of(p), -1) })
 }
 
 // outline returns a response with a result for each item of req.
 func (h *Rules) outline(req kwire.Message, version int16) kwire.Message {
-	switch req := req.(type) {
-	case *kafka.ProduceRequest:
-		return outlineProduce(req)
-	case *kafka.FetchRequest:
-		return outlineFetch(req)
-	}
-
 	resp := byname.ShallowCopy(h.like)
 	if !h.currentFields {
 		kreflect.Outline(resp, req, version)
@@ -106,7 +119,7 @@ func (h *Rules) outline(req kwire.Message, version int16) kwire.Message {
 	}
 
 	kreflect.OutlineAll(resp, req)
-	if apis.BelongsTo(resp, kafka.KeyOffsetFetch) {
+	if h.key == kafka.KeyOffsetFetch {
 		if legacy := byname.Field(resp, "Topics"); legacy.IsValid() {
 			legacy.SetZero() // handlers use Groups
 		}

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/testing/messages"
 	"github.com/kgen-go/kgen/internal/testing/randomvalue"
@@ -124,28 +123,6 @@ func TestResultsOfOtherPackages(t *testing.T) {
 	}
 }
 
-func TestBuiltInResultsMatchOutlineAll(t *testing.T) {
-	r := rand.New(rand.NewPCG(3, 4))
-	for _, key := range []kafka.Key{kafka.KeyProduce, kafka.KeyFetch} {
-		req, want := messagesOf(t, key)
-		h, info := &Rules{like: want, currentFields: true}, req.Info()
-		for version := info.Lowest; version <= info.Highest; version++ {
-			for range 20 {
-				randomvalue.Fill(r, req, messages.Schema(info.Name), version)
-				kreflect.OutlineAll(want, req)
-
-				got := h.outline(req, version)
-
-				if diff := cmp.Diff(want, got); diff != "" {
-					t.Fatalf("%[1]s v%[2]d is prefilled wrongly. If you have changed its schemas, edit outline%[1]s in "+
-						"kapi/results_builtin.go to set these fields as kreflect.OutlineAll does (-want +got):\n%[3]s",
-						key, version, diff)
-				}
-			}
-		}
-	}
-}
-
 // Handlers must find the same results, whatever the version of the client.
 func TestPrefilledResponseHasFieldsOfOtherVersions(t *testing.T) {
 	for _, c := range []struct {
@@ -198,7 +175,7 @@ func TestPrefilledSlicesAreNilOrEmpty(t *testing.T) {
 	} {
 		info := c.req.Info()
 		_, resp := messagesOf(t, kafka.Key(info.APIKey))
-		v := byname.Body((&Rules{like: resp, currentFields: true}).outline(c.req, info.Highest))
+		v := byname.Body(NewRules(kafka.Key(info.APIKey), c.req, resp).outline(c.req, info.Highest))
 
 		for _, name := range c.path {
 			if v.Kind() == reflect.Slice {

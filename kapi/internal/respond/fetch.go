@@ -2,10 +2,13 @@ package respond
 
 import (
 	"reflect"
+	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/byaddress"
 	"github.com/kgen-go/kgen/kapi/internal/apis"
 	"github.com/kgen-go/kgen/kapi/internal/byname"
+	"github.com/kgen-go/kgen/kapi/internal/rawbatch"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -13,59 +16,114 @@ import (
 // CompleteFetch returns resp or, if it is a Fetch response with values that mislead consumers, a corrected copy.
 func CompleteFetch(resp kwire.Message) (_ kwire.Message, recordBytes int64) {
 	misleads := false
-	EachFetchResult(resp, func(r FetchResult) {
-		recordBytes += int64(len(*r.Records))
-		misleads = misleads || r.hasNullRecords() || r.hasFalseEnd()
+	eachFetchedTopic(resp, func(results fetchResults) {
+		for i := range results.records.Len() {
+			recordBytes += int64(len(*results.records.At(i)))
+			misleads = misleads || results.hasNullRecords(i) || results.hasFalseEnd(i)
+		}
 	})
 	if !misleads {
 		return resp, recordBytes
 	}
 
 	resp = byname.WithCopiedLists(resp, "Responses", "Partitions")
-	EachFetchResult(resp, func(r FetchResult) {
-		if r.hasNullRecords() {
-			*r.Records = []byte{}
-		}
-		if r.hasFalseEnd() {
-			*r.end = -1
+	eachFetchedTopic(resp, func(results fetchResults) {
+		for i := range results.records.Len() {
+			if results.hasNullRecords(i) {
+				*results.records.At(i) = []byte{}
+			}
+			if results.hasFalseEnd(i) {
+				*results.ends.At(i) = -1
+			}
 		}
 	})
 	return resp, recordBytes
 }
 
-// A FetchResult points into the result for a partition.
-type FetchResult struct {
-	code    *kerror.Code
-	end     *int64 // the high watermark
-	Records *[]byte
-}
-
-// hasNullRecords reports whether librdkafka would miss both the code and the end of the partition.
-func (r FetchResult) hasNullRecords() bool { return *r.Records == nil }
-
-// hasFalseEnd reports whether librdkafka could take a failure for the end of an empty partition.
-func (r FetchResult) hasFalseEnd() bool { return *r.code != kerror.None && *r.end == 0 }
-
-// EachFetchResult calls f for each partition in resp, if that is a Fetch response.
-func EachFetchResult(resp kwire.Message, f func(FetchResult)) {
-	if resp, isBuiltIn := resp.(*kafka.FetchResponse); isBuiltIn { // reflection takes several times as long
-		for i := range resp.Responses {
-			partitions := resp.Responses[i].Partitions
-			for j := range partitions {
-				f(FetchResult{&partitions[j].ErrorCode, &partitions[j].HighWatermark, &partitions[j].Records})
+// CutRecords returns a copy of a Fetch response with the first batch, and the further ones that fit in room.
+// Each partition keeps its earliest batches, so its consumer asks for the others next.
+func CutRecords(resp kwire.Message, room int64) kwire.Message {
+	isFirst := true
+	cut := func(records []byte) []byte {
+		kept := 0
+		for kept < len(records) {
+			size := rawbatch.Batch(records[kept:]).FirstSize()
+			if int64(size) > room && !isFirst {
+				break
 			}
+			kept, room, isFirst = kept+size, room-int64(size), false
 		}
-		return
-	}
-	if !apis.BelongsTo(resp, kafka.KeyFetch) {
-		return
+		return records[:kept]
 	}
 
-	codes, ends, records := byname.Column{Name: "ErrorCode"}, byname.Column{Name: "HighWatermark"}, byname.Column{Name: "Records"}
-	byname.ForEach(byname.Body(resp), "Responses.Partitions", func(p reflect.Value) {
-		r := FetchResult{byname.ColumnPointer[kerror.Code](&codes, p), byname.ColumnPointer[int64](&ends, p), byname.ColumnPointer[[]byte](&records, p)}
-		if r.code != nil && r.end != nil && r.Records != nil {
-			f(r)
+	resp = byname.WithCopiedLists(resp, "Responses", "Partitions")
+	eachFetchedTopic(resp, func(results fetchResults) {
+		for i := range results.records.Len() {
+			*results.records.At(i) = cut(*results.records.At(i))
 		}
 	})
+	return resp
+}
+
+// FetchWait returns for how many bytes and how long req is willing to wait, or zeros unless it is a Fetch request.
+func FetchWait(req kwire.Message) (minBytes int64, maxWait time.Duration) {
+	l := fetchLayoutOf(req)
+	return byname.Int(byname.At(req, l.minBytes)), time.Duration(byname.Int(byname.At(req, l.maxWaitMs))) * time.Millisecond
+}
+
+// fetchResults point into the results for the partitions of one topic.
+type fetchResults struct {
+	codes   byaddress.Column[kerror.Code]
+	ends    byaddress.Column[int64] // the high watermarks
+	records byaddress.Column[[]byte]
+}
+
+// hasNullRecords reports whether librdkafka would miss both the code and the end of partition i.
+func (r *fetchResults) hasNullRecords(i int) bool { return *r.records.At(i) == nil }
+
+// hasFalseEnd reports whether librdkafka could take a failure of partition i for the end of an empty one.
+func (r *fetchResults) hasFalseEnd(i int) bool {
+	return *r.codes.At(i) != kerror.None && *r.ends.At(i) == 0
+}
+
+// eachFetchedTopic calls f for each topic in resp, if that is a Fetch response.
+func eachFetchedTopic(resp kwire.Message, f func(fetchResults)) {
+	l := fetchLayoutOf(resp)
+	if !l.code.Exists() || !l.end.Exists() || !l.records.Exists() {
+		return
+	}
+
+	topics := l.Topics.In(resp)
+	for i := range topics.Len() {
+		partitions := l.Partitions.In(topics.At(i))
+		f(fetchResults{l.code.Of(partitions), l.end.Of(partitions), l.records.Of(partitions)})
+	}
+}
+
+// A fetchLayout locates the fields of a Fetch request or response. In other messages, all are missing.
+type fetchLayout struct {
+	minBytes, maxWaitMs byname.Path
+
+	byname.Table
+	code    byaddress.Field[kerror.Code]
+	end     byaddress.Field[int64]
+	records byaddress.Field[[]byte]
+}
+
+var fetchLayouts byname.PerType[fetchLayout]
+
+func fetchLayoutOf(m kwire.Message) *fetchLayout { return fetchLayouts.Of(m, isFetch, findFetchLayout) }
+
+func isFetch(m kwire.Message) bool { return apis.BelongsTo(m, kafka.KeyFetch) }
+
+func findFetchLayout(body reflect.Type) fetchLayout {
+	l := fetchLayout{
+		minBytes:  byname.PathOf(body, "MinBytes"),
+		maxWaitMs: byname.PathOf(body, "MaxWaitMs"),
+		Table:     byname.FindTable(body, "Responses", "Partitions"),
+	}
+	l.code = byname.OfPartitions[kerror.Code](&l.Table, "ErrorCode")
+	l.end = byname.OfPartitions[int64](&l.Table, "HighWatermark")
+	l.records = byname.OfPartitions[[]byte](&l.Table, "Records")
+	return l
 }

@@ -1,0 +1,79 @@
+package produced
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi/internal/fixtures/history"
+	"github.com/kgen-go/kgen/kapi/internal/fixtures/someapis"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+func TestAnyPackageHasTheSameBatches(t *testing.T) {
+	const version = 3
+	sent := &kafka.ProduceRequest{TopicData: []kafka.ProduceRequestTopicProduceData{
+		{Name: "a", PartitionData: []kafka.ProduceRequestPartitionProduceData{{Index: 4, Records: []byte("x")}, {Index: 5}}},
+		{Name: "empty"},
+		{Name: "b", PartitionData: []kafka.ProduceRequestPartitionProduceData{{Index: 4, Records: []byte("yz")}}},
+	}}
+	body, err := sent.Encode(nil, version)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	type byPointer struct {
+		_ int
+		*kafka.ProduceRequest
+	}
+	for name, req := range map[string]kwire.Message{
+		"kafka":             new(kafka.ProduceRequest),
+		"own":               new(someapis.ProduceRequest),
+		"without_topic_IDs": new(history.ProduceRequest),
+		"embedded":          &byPointer{ProduceRequest: new(kafka.ProduceRequest)},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if err := req.Decode(body, version); err != nil {
+				t.Fatal(err)
+			}
+
+			var got []string
+			hasher := Hasher{Version: version}
+			EachBatch(req, func(p Partition, batch []byte) {
+				got = append(got, fmt.Sprintf("%s/%d=%s", p.Topic, p.Index, batch))
+				if hasher.Hash(p) != p.Hash(version) {
+					t.Errorf("%s/%d has the hash of another partition", p.Topic, p.Index)
+				}
+			})
+
+			if diff := cmp.Diff([]string{"a/4=x", "a/5=", "b/4=yz"}, got); diff != "" {
+				t.Errorf("batches (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
+func TestOnlyAcks0ExpectsNoResponse(t *testing.T) {
+	type other struct {
+		kafka.FetchRequest
+		Acks int16
+	}
+	for name, test := range map[string]struct {
+		req  kwire.Message
+		want bool
+	}{
+		"acks_0":    {new(someapis.ProduceRequest), true},
+		"acks_1":    {&someapis.ProduceRequest{Acks: 1}, false},
+		"nil":       {(*kafka.ProduceRequest)(nil), false},
+		"response":  {new(kafka.ProduceResponse), false},
+		"other_API": {new(other), false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if got := ExpectsNoResponse(test.req); got != test.want {
+				t.Errorf("ExpectsNoResponse() = %v, want %v", got, test.want)
+			}
+		})
+	}
+}
