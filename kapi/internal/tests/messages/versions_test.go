@@ -22,19 +22,19 @@ func TestPick(t *testing.T) {
 		want           int16
 		problem        string
 	}{
-		{kapi.Versions{kafka.KeyFetch: {4, 11}}, nil, 11, ""},
-		{kapi.Versions{kafka.KeyFetch: {0, 1000}}, nil, highest, ""},
-		{kapi.Versions{kafka.KeyFetch: {4, 11}}, kapi.Versions{kafka.KeyFetch: {0, 7}}, 7, ""},
-		{kapi.Versions{kafka.KeyFetch: {4, 11}}, kapi.Versions{kafka.KeyProduce: {0, 7}}, 11, ""},
+		{kapi.Versions{kafka.KeyFetch: {Lowest: 4, Highest: 11}}, nil, 11, ""},
+		{kapi.Versions{kafka.KeyFetch: {Lowest: 0, Highest: 1000}}, nil, highest, ""},
+		{kapi.Versions{kafka.KeyFetch: {Lowest: 4, Highest: 11}}, kapi.Versions{kafka.KeyFetch: {Lowest: 0, Highest: 7}}, 7, ""},
+		{kapi.Versions{kafka.KeyFetch: {Lowest: 4, Highest: 11}}, kapi.Versions{kafka.KeyProduce: {Lowest: 0, Highest: 7}}, 11, ""},
 		{
-			kapi.Versions{kafka.KeyFetch: {4, 11}},
-			kapi.Versions{kafka.KeyFetch: {12, 13}},
+			kapi.Versions{kafka.KeyFetch: {Lowest: 4, Highest: 11}},
+			kapi.Versions{kafka.KeyFetch: {Lowest: 12, Highest: 13}},
 			0,
 			"FetchRequest: the broker supports versions 4-11, but none of them can be used: " +
 				"the limits are 12-13: unsupported version",
 		},
 		{
-			kapi.Versions{kafka.KeyFetch: {0, 2}},
+			kapi.Versions{kafka.KeyFetch: {Lowest: 0, Highest: 2}},
 			nil,
 			0,
 			"FetchRequest: the broker supports versions 0-2, but none of them can be used: " +
@@ -49,7 +49,7 @@ func TestPick(t *testing.T) {
 		}
 	}
 
-	adding := kapi.Versions{kafka.KeyAddPartitionsToTxn: {0, 5}}
+	adding := kapi.Versions{kafka.KeyAddPartitionsToTxn: {Lowest: 0, Highest: 5}}
 	for _, c := range []struct {
 		req  *kafka.AddPartitionsToTxnRequest
 		want int16
@@ -65,7 +65,7 @@ func TestPick(t *testing.T) {
 		}
 	}
 
-	common := kapi.Versions{1: {4, 11}, 2: {0, 1}}.Common(kapi.Versions{1: {0, 9}, 2: {2, 3}, 3: {0, 0}})
+	common := kapi.Versions{1: {Lowest: 4, Highest: 11}, 2: {Lowest: 0, Highest: 1}}.Common(kapi.Versions{1: {Lowest: 0, Highest: 9}, 2: {Lowest: 2, Highest: 3}, 3: {Lowest: 0, Highest: 0}})
 	if len(common) != 1 || common[1] != (kapi.Range{Lowest: 4, Highest: 9}) {
 		t.Errorf("got %v, want only versions 4-9 of API 1", common)
 	}
@@ -100,18 +100,18 @@ func TestPickRefusesNewValues(t *testing.T) {
 		{&kafka.FindCoordinatorRequest{KeyType: 2}, 6, "needs version 6"},
 	} {
 		key := kafka.Key(c.req.Info().APIKey)
-		if got, err := (kapi.Versions{key: {0, c.lowest}}).Pick(Sent(c.req), nil); got != c.lowest || err != nil {
+		if got, err := (kapi.Versions{key: {Highest: c.lowest}}).Pick(Sent(c.req), nil); got != c.lowest || err != nil {
 			t.Errorf("%s, broker with 0-%d: got %d, %v", key, c.lowest, got, err)
 		}
 
-		_, err := kapi.Versions{key: {0, c.lowest - 1}}.Pick(Sent(c.req), nil)
+		_, err := kapi.Versions{key: {Highest: c.lowest - 1}}.Pick(Sent(c.req), nil)
 		if !errors.Is(err, kwire.ErrUnsupportedVersion) || !strings.Contains(err.Error(), c.contains) {
 			t.Errorf("%s, broker with 0-%d: got error %v, want one with %q", key, c.lowest-1, err, c.contains)
 		}
 	}
 
 	// Common lists versions 4 and 5 of AddPartitionsToTxn, but clients cannot use them.
-	_, err := kapi.Versions{kafka.KeyAddPartitionsToTxn: {4, 5}}.Pick(Sent(kafka.NewAddPartitionsToTxnRequest()), nil)
+	_, err := kapi.Versions{kafka.KeyAddPartitionsToTxn: {Lowest: 4, Highest: 5}}.Pick(Sent(kafka.NewAddPartitionsToTxnRequest()), nil)
 	if err == nil || !strings.Contains(err.Error(), "without Transactions needs version 3 or lower") {
 		t.Errorf("AddPartitionsToTxn 4-5: got error %v, want the reason", err)
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/testing/alloc"
 	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kapi/internal/budget"
 	. "github.com/kgen-go/kgen/kapi/internal/tests/kapitest"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kreflect"
@@ -174,7 +175,6 @@ func TestBudgetCoversAnyElement(t *testing.T) {
 		t.Skip("the race detector allocates, too")
 	}
 	const elements = 1000
-	const costPerElement = 512 // as Server.MemoryBudget documents
 	for key, versions := range kapi.Ours() {
 		for _, path := range listPaths(reflect.TypeOf(Must(kafka.NewRequest(key))).Elem()) {
 			for _, version := range []int16{versions.Lowest, versions.Highest} {
@@ -190,10 +190,10 @@ func TestBudgetCoversAnyElement(t *testing.T) {
 
 					measure := func() uint64 { return uint64(alloc.Bytes(func() { s.Answer(frame) }) / elements) }
 					cost := measure()
-					for try := 1; try < 3 && cost > costPerElement; try++ { // a collection can empty a pool
+					for try := 1; try < 3 && cost > budget.CostPerElement; try++ { // a collection can empty a pool
 						cost = min(cost, measure())
 					}
-					if cost > costPerElement {
+					if cost > budget.CostPerElement {
 						t.Errorf("%v v%d with the result %v takes %d bytes for each of %v", key, version, result, cost, path)
 					}
 				}
