@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
 	. "github.com/kgen-go/kgen/kapi/internal/tests/kapitest"
 	"github.com/kgen-go/kgen/kerror"
 )
@@ -42,4 +43,23 @@ func TestPatienceCoversOneSilenceAfterErrorCode(t *testing.T) {
 			})
 		})
 	}
+}
+
+// Before a broker has returned metadata, a lost connection suggests missing SASL, but not to a client that has logged in.
+func TestLostLoginIsRetriedAfterOneHasSucceeded(t *testing.T) {
+	onHost(t, func(t *testing.T, h *host, l *fakeLeader) {
+		afterNth(l, 1, l.metadata, h.hangUp)
+		afterNth(l, 2, func(req *kafka.SaslHandshakeRequest, resp *kafka.SaslHandshakeResponse) error {
+			return acceptMechanism(0, req, resp)
+		}, h.hangUp)
+		onLeader(l, func(*kafka.SaslAuthenticateRequest, *kafka.SaslAuthenticateResponse) error { return nil })
+		config := h.config()
+		config.SASL = kapi.SASL{Mechanism: "PLAIN", User: "alice", Password: "secret"}
+		c := Must(config.Connect(t.Context()))
+		defer c.Close()
+
+		produceValues(t, c, "a")
+
+		l.wantValues(t, "a")
+	})
 }
