@@ -62,9 +62,7 @@ func TestFramesNeedFields(t *testing.T) {
 		without, change, to string
 		want                bool
 	}{
-		{change: `"fields": [
-`, to: `"fields": [ { "name": "Traced", "type": "bool", "versions": "0+" },
-`, want: true},
+		{change: `} ] }`, to: `}, { "name": "Traced", "type": "bool", "versions": "0+" } ] }`, want: true},
 		{without: "Header"},
 		{without: "RequestHeader"},
 		{without: "ResponseHeader"},

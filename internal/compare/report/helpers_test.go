@@ -33,7 +33,8 @@ func packageOf(t *testing.T, schemas ...string) *upgrade.Package {
 		files = append(files, file)
 	}
 
-	accept := schemacheck.Accept{Rules: []string{schemacheck.RulePairVersions}} // a case may change only one of a pair
+	// A case may change only one of a pair, and a random one may have an empty struct.
+	accept := schemacheck.Accept{Rules: []string{schemacheck.RulePairVersions, "nested-empty-struct"}}
 	set, diagnostics := schemacheck.Build(files, schemacheck.Options{Partial: true, Accept: accept})
 	if schema.HasErrors(diagnostics) {
 		t.Fatal(diagnostics)
