@@ -161,3 +161,20 @@ func TestGatewayHasOpenedNodesWhenStartReturns(t *testing.T) {
 		t.Errorf("the nodes %v have ports, want %v", opened, r.options.Nodes)
 	}
 }
+
+func TestStartTriesEachNodeOnce(t *testing.T) {
+	var attempts atomic.Int32
+	r := newGatewayRig(t)
+	r.options.Nodes = []int32{7}
+	r.options.Listen = func(int32) (net.Listener, string, error) {
+		attempts.Add(1)
+		return nil, "", errors.New("the address is in use")
+	}
+
+	r.start().dial() // so the server has begun to accept
+
+	if got := attempts.Load(); got != 1 {
+		t.Errorf("Listen is called %d times, want once", got)
+	}
+	r.log.Want(t, "no port for broker 7")
+}
