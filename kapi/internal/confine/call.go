@@ -3,7 +3,6 @@ package confine
 import (
 	"cmp"
 	"errors"
-	"reflect"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi/internal/apis"
@@ -55,15 +54,17 @@ func (c *Call) ToBroker(h *kafka.RequestHeader, req kwire.Message) (kwire.Messag
 func (c *Call) renameRequest(req kwire.Message) (kwire.Message, error) {
 	var refusal error
 	room, isMetadata := c.MaxNames, c.Key == kafka.KeyMetadata
-	hasIDs := isMetadata && HasTopicIDs(req)
+	if isMetadata && HasTopicIDs(req) {
+		req = withoutNamesForIDs(req)
+	}
+
 	rename := func(kind kreflect.Entity, name string) (renamed string, keep bool) {
 		room--
-		standsForID := hasIDs && name == "" // the response has the name
 		switch {
 		case refusal != nil:
 		case room < 0: // subscriptions hold more than decoding has counted
 			refusal = errTooManyNames
-		case standsForID || c.Scope.has(kind, name):
+		case c.Scope.has(kind, name):
 			return c.Scope.Prefix + name, true
 		case isMetadata:
 			c.denied = append(c.denied, name)
@@ -98,35 +99,4 @@ func (c *Call) ToClient(whole kwire.Message) (kwire.Message, error) {
 		c.Session.id = 0 // so the client must name its topics again, and learns that it has lost one
 	}
 	return resp, nil
-}
-
-// failHiddenTopics completes the client's copy of a Metadata response, so that each requested topic has a result.
-// The ID of a hidden topic gets the same one as an ID that does not exist.
-func failHiddenTopics(resp, req kwire.Message, denied []string) {
-	topics := byname.Field(resp, "Topics")
-	if byname.Len(byname.Field(req, "Topics")) == len(denied) && len(denied) > 0 {
-		topics.SetZero() // version 0 cannot ask for no topics, and has got all
-	}
-	fail := func(key string, value any, code kerror.Code) {
-		topic := byname.Push(topics, byname.NewElement(topics))
-		topic.FieldByName("Name").SetZero() // null
-		byname.Assign(topic.FieldByName(key), reflect.ValueOf(value))
-		byname.SetInt(topic.FieldByName("ErrorCode"), int64(code))
-	}
-
-	unanswered := map[kwire.UUID]bool{}
-	idOf := func(topic reflect.Value) kwire.UUID { return byname.UUID(topic.FieldByName("TopicId")) }
-	byname.ForEach(byname.Body(req), "Topics", func(topic reflect.Value) { unanswered[idOf(topic)] = true })
-	if delete(unanswered, kwire.UUID{}); len(unanswered) > 0 {
-		byname.ForEach(byname.Body(resp), "Topics", func(topic reflect.Value) { delete(unanswered, idOf(topic)) })
-		byname.ForEach(byname.Body(req), "Topics", func(topic reflect.Value) {
-			if unanswered[idOf(topic)] {
-				fail("TopicId", idOf(topic), kerror.UnknownTopicId)
-			}
-		})
-	}
-
-	for _, name := range denied {
-		fail("Name", name, kerror.TopicAuthorizationFailed)
-	}
 }
