@@ -95,6 +95,8 @@ func (c *Call) ToClient(whole kwire.Message) (kwire.Message, error) {
 	switch {
 	case c.Key == kafka.KeyMetadata:
 		failHiddenTopics(resp, c.req, c.denied)
+	case c.Key == kafka.KeyCreateTopics:
+		c.Scope.hideCollisions(resp)
 	case c.Key == kafka.KeyFetch && byname.Len(byname.Field(resp, "Responses")) < byname.Len(byname.Field(whole, "Responses")):
 		c.Session.id = 0 // so the client must name its topics again, and learns that it has lost one
 	}
