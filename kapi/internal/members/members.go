@@ -18,6 +18,9 @@ import (
 // ConsumerType is the protocol type of consumer groups.
 const ConsumerType = payloads.ConsumerGroups
 
+// maxElements bounds the memory for one member's data, whose elements the decoding of its message has not counted.
+const maxElements = 500_000
+
 // Data is a bytes field that holds a subscription or an assignment.
 type Data struct {
 	Bytes      *[]byte
@@ -109,6 +112,3 @@ func (d Data) Salvage() (m kwire.Message, version int16, rest []byte, err error)
 	size, err := m.EncodedSize(version) // these messages have no varints, so a value has only one size
 	return m, version, content[min(size, len(content)):], err
 }
-
-// maxElements is the default of Server.MaxElements.
-const maxElements = 500_000

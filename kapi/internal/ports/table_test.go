@@ -212,3 +212,12 @@ func TestDiscover(t *testing.T) {
 		})
 	}
 }
+
+func TestResponseWithoutAddressesDoesNotAllocate(t *testing.T) {
+	table, resp := New(nil, nil, nil), new(kafka.ProduceResponse)
+	var client Client = tcpClient
+
+	if n := testing.AllocsPerRun(10, func() { table.Rewrite(resp, client) }); n > 0 {
+		t.Errorf("got %v allocations", n)
+	}
+}
