@@ -1,3 +1,3 @@
 // Package itemlist takes a message apart into its items or results, and puts some of them together again.
-// It changes only copies of messages, and knows no API of Kafka's.
+// Apart from SetName, it changes only copies of messages. It knows no API of Kafka's.
 package itemlist

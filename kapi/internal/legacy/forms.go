@@ -22,10 +22,10 @@ func (form *apiForm) unlistedNames(req kwire.Message) []string {
 
 	listed := map[string]bool{}
 	for _, e := range apis.Of(req).Items.Request.Entries(req) {
-		if e.Key.TopicID != (kwire.UUID{}) {
+		if e.Key().TopicID != (kwire.UUID{}) {
 			return nil // the names may be a fallback for the same topics, listed by ID
 		}
-		listed[e.Key.Name] = true
+		listed[e.Key().Name] = true
 	}
 
 	var names []string

@@ -17,9 +17,10 @@ type topicList struct {
 }
 
 func (l topicList) needs(req reflect.Value, v Versions) Versions {
+	name, id := byname.Column{Name: l.name.GoName}, byname.Column{Name: l.id.GoName}
 	byname.ForEach(req, l.path, func(topic reflect.Value) {
-		hasName := byname.String(topic.FieldByName(l.name.GoName)).Value != ""
-		hasID := byname.IsSet(topic.FieldByName(l.id.GoName))
+		hasName := byname.String(name.Of(topic)).Value != ""
+		hasID := byname.IsSet(id.Of(topic))
 		switch {
 		case hasName && !hasID:
 			v = v.AtMost(l.name.Versions.High, "a topic without an ID")

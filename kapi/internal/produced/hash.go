@@ -45,5 +45,6 @@ func (h *Hasher) Hash(p Partition) Hash {
 
 // HashEntry is like [Partition.Hash] for an entry of [Items].
 func HashEntry(e itemlist.Entry, version int16) Hash {
-	return Partition{e.Key.Name, &e.Key.TopicID, e.Key.Number}.Hash(version)
+	key := e.Key()
+	return Partition{key.Name, &key.TopicID, key.Number}.Hash(version)
 }

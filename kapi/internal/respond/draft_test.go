@@ -81,7 +81,7 @@ func TestItemListsMatchResults(t *testing.T) {
 
 		items := list.Request.Entries(req)
 		results := list.Response.Entries(ErrorResponse(resp, req, version, kerror.NotController))
-		if !slices.EqualFunc(items, results, func(a, b itemlist.Entry) bool { return a.Key == b.Key }) {
+		if !slices.EqualFunc(items, results, func(a, b itemlist.Entry) bool { return a.Key() == b.Key() }) {
 			t.Errorf("%s: got results %v for items %v", key, results, items)
 		}
 	}

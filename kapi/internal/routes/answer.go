@@ -23,39 +23,39 @@ import (
 // An answer from another cluster always wins.
 
 // recordAnswer applies the answer of a lookup, and returns the route to use: the answer, or the
-// cached route if that outranks it. refreshAt is when a route confirmed now becomes old.
-func (r *cachedRoute) recordAnswer(answer Route, refreshAt time.Time) Route {
+// cached route if that outranks it.
+func (r *cachedRoute) recordAnswer(answer Route, now time.Time) Route {
 	r.Source = answer.Source
 	r.unanswered = 0
 
 	switch {
-	case r.outranks(answer):
-		r.keep(refreshAt)
+	case r.outranks(answer, now):
+		r.keep(now)
 		return r.Route
 	case answer.Err != nil:
 		r.failed = true // not fail, which counts only failures at the route's address
 	default:
-		*r = cachedRoute{Route: answer, refreshAt: refreshAt}
+		*r = cachedRoute{Route: answer, refreshAt: now.Add(maxRouteAge)}
 	}
 	return answer
 }
 
 // outranks reports whether to keep the route and ignore answer, as in the table above.
-func (r *cachedRoute) outranks(answer Route) bool {
+func (r *cachedRoute) outranks(answer Route, now time.Time) bool {
 	sameTopic := answer.TopicID == r.TopicID && !AreDifferentClusters(answer.ClusterID, r.ClusterID)
 	answerIsStale := sameTopic && answer.Epoch != NoEpoch && answer.Epoch < r.Epoch
 
 	mayBeRecreated := r.TopicID == kwire.UUID{}
-	yields := r.failedAgain() && (mayBeRecreated || r.isDue())
+	yields := r.failedAgain() && (mayBeRecreated || r.isDue(now))
 	return answerIsStale && !yields
 }
 
 // keep leaves a route in use after it has outranked an answer.
-func (r *cachedRoute) keep(refreshAt time.Time) {
+func (r *cachedRoute) keep(now time.Time) {
 	// A refresh that was due has now been done, and must not be repeated by every call. But a
 	// failed route gets no more time, or one that keeps failing would never yield.
-	if !r.failed && r.isDue() {
-		r.refreshAt = refreshAt
+	if !r.failed && r.isDue(now) {
+		r.refreshAt = now.Add(maxRouteAge)
 	}
 	r.failed = false
 }

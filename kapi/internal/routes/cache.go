@@ -87,7 +87,7 @@ func (c *Cache) Reset() {
 // getOrClaim returns the route for key, and reports whether it is fresh. If not, the caller
 // must look it up: for an old route, the caller has claimed that job, and other calls will not
 // do it. An unknown or failed route is returned without an address.
-func (c *Cache) getOrClaim(key Key) (r Route, fresh bool) {
+func (c *Cache) getOrClaim(key Key, now time.Time) (r Route, fresh bool) {
 	if key.Target == apis.AnyBroker {
 		return Route{Addr: AnyAddr}, true
 	}
@@ -100,7 +100,7 @@ func (c *Cache) getOrClaim(key Key) (r Route, fresh bool) {
 	case cached.failed:
 		return Route{Source: cached.Source}, false // so that the lookup can avoid that source
 	default:
-		mustRefresh := cached.claimRefresh(key.Target)
+		mustRefresh := cached.claimRefresh(key.Target, now)
 		return cached.Route, !mustRefresh
 	}
 }
@@ -115,7 +115,7 @@ func (c *Cache) Reconcile(answers map[Key]Route) {
 		c.routes = map[Key]*cachedRoute{}
 	}
 
-	refreshAt := time.Now().Add(maxRouteAge)
+	now := time.Now()
 	for key, answer := range answers {
 		if !answer.wasAnswered() {
 			continue
@@ -125,7 +125,7 @@ func (c *Cache) Reconcile(answers map[Key]Route) {
 			cached = &cachedRoute{Route: Route{Epoch: NoEpoch}}
 			c.routes[key] = cached
 		}
-		answers[key] = cached.recordAnswer(answer, refreshAt)
+		answers[key] = cached.recordAnswer(answer, now)
 	}
 }
 

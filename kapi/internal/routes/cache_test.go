@@ -144,8 +144,8 @@ func TestWhoRefreshesARoute(t *testing.T) {
 				cache.Reconcile(map[Key]Route{key: answer("a7t")})
 				test.script(&cache)
 
-				_, first := cache.getOrClaim(key)
-				_, second := cache.getOrClaim(key)
+				_, first := cache.getOrClaim(key, time.Now())
+				_, second := cache.getOrClaim(key, time.Now())
 
 				if first || second != test.want {
 					t.Errorf("the route is fresh for the first call: %v, and the second: %v; want false and %v", first, second, test.want)
@@ -221,7 +221,7 @@ func TestOneLookupServesAllMissingKeys(t *testing.T) {
 		asked = append(asked, keys)
 		return map[Key]Route{b: answer("b"), c: answer("unknown")}, nil
 	}
-	for i, r := range cache.ResolveAll(t.Context(), keys, fetch) {
+	for i, r := range cache.ResolveAll(t.Context(), len(keys), func(i int) Key { return keys[i] }, fetch) {
 		got[i] = r.Addr
 	}
 

@@ -41,10 +41,11 @@ func LeaderKey(topic string, partition int32) Key {
 }
 
 // LeaderKeyOf returns the key of a partition in a request.
-func LeaderKeyOf(partition itemlist.Key) Key {
-	key := LeaderKey(partition.Name, partition.Number)
-	key.TopicID = partition.Primary().TopicID
-	return key
+func LeaderKeyOf(partition itemlist.Entry) Key {
+	if partition.HasOnlyID() {
+		return Key{Target: apis.PartitionLeader, TopicID: partition.Key().TopicID, Number: partition.Number()}
+	}
+	return Key{Target: apis.PartitionLeader, Name: partition.Name(), Number: partition.Number()}
 }
 
 func (k Key) IsByTopicID() bool { return k.TopicID != kwire.UUID{} }
@@ -102,26 +103,33 @@ func keyForID(a *apis.API, id string) Key {
 	return Key{Target: apis.AnyBroker}
 }
 
-// ForItem returns the key of one item of a request.
-func ForItem(a *apis.API, item itemlist.Key) (Key, error) {
-	if a.Target == apis.PartitionLeader {
-		return LeaderKeyOf(item), nil
+// ForItem returns the key of one item of a request, which has passed CheckItem.
+func ForItem(a *apis.API, item itemlist.Entry) Key {
+	switch {
+	case a.Target == apis.PartitionLeader:
+		return LeaderKeyOf(item)
+	case isConfigOfOneBroker(item):
+		node, _ := strconv.ParseInt(item.Name(), 10, 32)
+		return BrokerKey(int32(node))
 	}
-	if !isConfigOfOneBroker(item) {
-		return keyForID(a, item.Name), nil
-	}
+	return keyForID(a, item.Name())
+}
 
-	node, err := strconv.ParseInt(item.Name, 10, 32)
-	if err != nil {
-		return Key{}, fmt.Errorf("invalid broker %q: want a node ID", item.Name)
+// CheckItem fails if an item of a request can have no key.
+func CheckItem(a *apis.API, item itemlist.Entry) error {
+	if a.Target == apis.PartitionLeader || !isConfigOfOneBroker(item) {
+		return nil
 	}
-	return BrokerKey(int32(node)), nil
+	if _, err := strconv.ParseInt(item.Name(), 10, 32); err != nil {
+		return fmt.Errorf("invalid broker %q: want a node ID", item.Name())
+	}
+	return nil
 }
 
 // isConfigOfOneBroker reports whether item is a configuration resource that only its own broker
 // can serve. The item must not be a partition; its number is then a resource type, or 0.
-func isConfigOfOneBroker(item itemlist.Key) bool {
-	resource := kenum.ConfigResourceType(item.Number)
+func isConfigOfOneBroker(item itemlist.Entry) bool {
+	resource := kenum.ConfigResourceType(item.Number())
 	isBroker := resource == kenum.ConfigResourceTypeBroker || resource == kenum.ConfigResourceTypeBrokerLogger
-	return isBroker && item.Name != "" // an empty name means the defaults for all brokers
+	return isBroker && item.Name() != "" // an empty name means the defaults for all brokers
 }

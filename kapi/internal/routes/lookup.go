@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"time"
 )
 
 // This file turns keys into addresses. If the cache has no fresh route, it does a lookup, and caches
@@ -26,38 +27,47 @@ type Fetch = func(ctx context.Context, keys []Key, lastSource string) (map[Key]R
 
 // Resolve returns the route for key, and looks it up with fetch if necessary.
 func (c *Cache) Resolve(ctx context.Context, key Key, fetch Fetch) Route {
-	if r, fresh := c.getOrClaim(key); fresh {
+	if r, fresh := c.getOrClaim(key, time.Now()); fresh {
 		return r
 	}
 	return c.lookUp(ctx, []Key{key}, fetch)[0]
 }
 
-// ResolveAll is like resolve for several keys, which may repeat. It does at most one lookup.
-func (c *Cache) ResolveAll(ctx context.Context, keys []Key, fetch Fetch) []Route {
-	routes := make([]Route, len(keys))
+// A Destination is the address or the error of a route.
+type Destination struct {
+	Addr string
+	Err  error
+}
+
+// ResolveAll is like Resolve for keyAt(0) to keyAt(n-1), which may repeat. It does at most one lookup.
+func (c *Cache) ResolveAll(ctx context.Context, n int, keyAt func(i int) Key, fetch Fetch) []Destination {
+	all := make([]Destination, n)
 	var missing []Key
 	positions := map[Key]int{} // in missing
-	for i, key := range keys {
+	now := time.Now()
+	for i := range all {
+		key := keyAt(i)
 		if _, listed := positions[key]; listed {
 			continue // the topics of a CreateTopics request, for example, share one route
 		}
-		var fresh bool
-		if routes[i], fresh = c.getOrClaim(key); !fresh {
+		if r, fresh := c.getOrClaim(key, now); fresh {
+			all[i].Addr = r.Addr
+		} else {
 			positions[key] = len(missing)
 			missing = append(missing, key)
 		}
 	}
 	if len(missing) == 0 {
-		return routes
+		return all
 	}
 
 	found := c.lookUp(ctx, missing, fetch)
-	for i, key := range keys {
-		if at, listed := positions[key]; listed {
-			routes[i] = found[at]
+	for i := range all {
+		if at, listed := positions[keyAt(i)]; listed {
+			all[i] = Destination{found[at].Addr, found[at].Err}
 		}
 	}
-	return routes
+	return all
 }
 
 // lookUp fetches and caches the route for each key. There is at least one key, all have the
@@ -95,7 +105,7 @@ func (c *Cache) lookUp(callCtx context.Context, keys []Key, fetch Fetch) []Route
 func (c *Cache) claimRoutes(keys []Key) []Route {
 	routes := make([]Route, len(keys))
 	for i, key := range keys {
-		routes[i], _ = c.getOrClaim(key)
+		routes[i], _ = c.getOrClaim(key, time.Now())
 	}
 	return routes
 }

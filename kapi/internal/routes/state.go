@@ -57,16 +57,16 @@ type cachedRoute struct {
 	failures int  // calls of fail since an answer last replaced it
 }
 
-// state returns the current state of a route to the given kind of target.
-func (r *cachedRoute) state(target apis.Target) routeState {
+// state returns the state of a route to the given kind of target.
+func (r *cachedRoute) state(target apis.Target, now time.Time) routeState {
 	switch {
 	case r.failed:
 		return routeFailed
 	case r.refreshAt.IsZero():
 		return routeSuspect
-	case !r.isDue() || !routesAge(target):
+	case !r.isDue(now) || !routesAge(target):
 		return routeFresh
-	case r.isLongUnused() || r.failedAgain():
+	case r.isLongUnused(now) || r.failedAgain():
 		return routeSuspect
 	}
 	return routeOld
@@ -78,10 +78,10 @@ func routesAge(target apis.Target) bool {
 	return target != apis.GroupCoordinator && target != apis.TransactionCoordinator
 }
 
-func (r *cachedRoute) isDue() bool { return time.Until(r.refreshAt) <= 0 }
+func (r *cachedRoute) isDue(now time.Time) bool { return !now.Before(r.refreshAt) }
 
 // isLongUnused reports whether the refresh is long overdue. Any call would have claimed it.
-func (r *cachedRoute) isLongUnused() bool { return time.Since(r.refreshAt) > maxRouteAge }
+func (r *cachedRoute) isLongUnused(now time.Time) bool { return now.Sub(r.refreshAt) > maxRouteAge }
 
 // failedAgain reports whether the route failed, was kept because the answer of the lookup
 // seemed stale, and then failed once more.
@@ -89,10 +89,10 @@ func (r *cachedRoute) failedAgain() bool { return r.failures > 1 }
 
 // claimRefresh reports whether the caller must refresh the route, which must not be failed.
 // An old route becomes fresh, so that only this caller does. A suspect route stays suspect.
-func (r *cachedRoute) claimRefresh(target apis.Target) bool {
-	state := r.state(target)
+func (r *cachedRoute) claimRefresh(target apis.Target, now time.Time) bool {
+	state := r.state(target, now)
 	if state == routeOld {
-		r.refreshAt = time.Now().Add(maxRouteAge)
+		r.refreshAt = now.Add(maxRouteAge)
 	}
 	return state != routeFresh
 }

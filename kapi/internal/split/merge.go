@@ -39,7 +39,7 @@ func (c *Call) response() kwire.Message {
 		if it.outcome.Err != nil {
 			results[i] = c.errorResult(it)
 		} else {
-			results[i] = *it.result
+			results[i] = it.result
 		}
 	}
 	return c.api.Items.Response.With(cmp.Or(base, c.resp), results...)
@@ -52,7 +52,7 @@ func (c *Call) errorResult(it *Item) itemlist.Entry {
 
 	result := shape.Entries(resp)[0]
 	if shape.Partitions != "" {
-		nameTopic(shape, &result, it.entry.Key.Name) // the highest version may have only its ID
+		shape.SetName(result, it.Name()) // the highest version may have only its ID
 	}
 	return result
 }

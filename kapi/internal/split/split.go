@@ -16,10 +16,10 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
-	"strconv"
 
 	"github.com/kgen-go/kgen/kapi/internal/apis"
 	"github.com/kgen-go/kgen/kapi/internal/byname"
+	"github.com/kgen-go/kgen/kapi/internal/errcodes"
 	"github.com/kgen-go/kgen/kapi/internal/itemlist"
 	"github.com/kgen-go/kgen/kapi/internal/legacy"
 	"github.com/kgen-go/kgen/kapi/internal/retry"
@@ -38,19 +38,18 @@ type Call struct {
 // An Item is one entry of a request and the outcome of the last attempt to send it.
 type Item struct {
 	entry   itemlist.Entry
-	to      routes.Key
-	result  *itemlist.Entry // nil if outcome has an error
-	outcome retry.Outcome
+	result  itemlist.Entry // valid unless outcome has an error
+	outcome *retry.Outcome // nil at first; the items of one attempt share it if they fare alike
 }
 
 // Name returns the group, topic or other name that identifies the item.
-func (it *Item) Name() string { return it.entry.Key.Name }
+func (it *Item) Name() string { return it.entry.Name() }
 
 // Outcome returns what came of the last attempt.
-func (it *Item) Outcome() retry.Outcome { return it.outcome }
+func (it *Item) Outcome() retry.Outcome { return *it.outcome }
 
 // Result returns the item's struct in the response. Its outcome must have no error.
-func (it *Item) Result() reflect.Value { return it.result.Value }
+func (it *Item) Result() reflect.Value { return it.result.Value() }
 
 // New returns the call for a request of an API that has Items. Only the type of resp matters.
 func New(req, resp kwire.Message) (*Call, error) {
@@ -59,11 +58,10 @@ func New(req, resp kwire.Message) (*Call, error) {
 	items := make([]Item, len(entries))
 	c.items = make([]*Item, len(entries))
 	for i, e := range entries {
-		to, err := routes.ForItem(c.api, e.Key)
-		if err != nil {
+		if err := routes.CheckItem(c.api, e); err != nil {
 			return nil, fmt.Errorf("%s: %w", req.Info().Name, err)
 		}
-		items[i] = Item{entry: e, to: to}
+		items[i].entry = e
 		c.items[i] = &items[i]
 	}
 	return c, nil
@@ -82,12 +80,9 @@ type Part struct {
 // Parts groups items by broker, in their original order, and fails those without one. It does at most
 // one lookup. There must be at least one item.
 func (c *Call) Parts(ctx context.Context, items []*Item, cache *routes.Cache, fetch routes.Fetch) (parts []Part) {
-	keys := make([]routes.Key, len(items))
-	for i, it := range items {
-		keys[i] = it.to
-	}
-	found := cache.ResolveAll(ctx, keys, fetch)
-	elsewhere := func(r routes.Route) bool { return r.Err != nil || r.Addr != found[0].Addr }
+	keyAt := func(i int) routes.Key { return routes.ForItem(c.api, items[i].entry) }
+	found := cache.ResolveAll(ctx, len(items), keyAt, fetch)
+	elsewhere := func(r routes.Destination) bool { return r.Err != nil || r.Addr != found[0].Addr }
 	if !slices.ContainsFunc(found, elsewhere) {
 		return []Part{{Addr: found[0].Addr, Items: items}}
 	}
@@ -118,8 +113,12 @@ func (c *Call) Parts(ctx context.Context, items []*Item, cache *routes.Cache, fe
 
 // Fail records that an attempt got no response for items.
 func Fail(items []*Item, err error) {
+	if len(items) == 0 {
+		return
+	}
+	outcome := retry.Failure(err)
 	for _, it := range items {
-		it.result, it.outcome = nil, retry.Failure(err)
+		it.outcome = &outcome
 	}
 }
 
@@ -155,34 +154,45 @@ func (c *Call) Request(items []*Item) kwire.Message {
 // Record sets the outcomes of items from the response to their request, and the address that sent it.
 // failed says whether resp contains an error code.
 func (c *Call) Record(items []*Item, resp kwire.Message, from string, failed bool) {
+	answered := &retry.Outcome{Resp: resp, Failed: failed, From: from}
 	shape := &c.api.Items.Response
-	results := resultIndex{results: shape.Entries(resp)}
+	results := shape.Entries(resp)
 	if shape.Partitions != "" {
-		nameTopicsByID(shape, results.results, items)
-	}
-	if len(items) == 1 && len(results.results) == 1 {
-		results.claim(items[0].entry.Key, shape)
+		nameTopicsByID(shape, results, items)
 	}
 
-	for _, it := range items {
-		result, found := results.take(it.entry.Key)
-		it.result, it.outcome = result, retry.Outcome{Resp: resp, Failed: failed, From: from}
-		switch {
-		case !found:
-			it.outcome.Err = fmt.Errorf("%s has no result for %s", resp.Info().Name, entryLabel(it.entry))
-		case failed:
-			it.outcome.Retry = retry.After(c.api, c.Request([]*Item{it}), shape.With(resp, *result))
+	if len(items) == 1 && len(results) == 1 && shape.Partitions == "" { // a legacy response does not name its only result
+		it := items[0]
+		it.result, it.outcome = results[0], answered
+		if it.result.Name() == "" && it.Name() != "" {
+			shape.SetName(it.result, it.Name())
 		}
+	} else {
+		match(items, results, answered)
+	}
+
+	if failed {
+		c.decideRetries(slices.DeleteFunc(slices.Clone(items), func(it *Item) bool { return it.outcome.Err != nil }), resp)
 	}
 }
 
-// entryLabel identifies e in an error message.
-func entryLabel(e itemlist.Entry) string {
-	switch {
-	case e.Topic.IsValid():
-		return routes.LeaderKeyOf(e.Key).Label()
-	case e.Key.Primary().TopicID != kwire.UUID{}:
-		return e.Key.TopicID.String()
+// decideRetries judges each item by a response that has only its own result. Few of many items usually
+// fail, so it first skips the halves that have no error code.
+func (c *Call) decideRetries(items []*Item, resp kwire.Message) {
+	results := make([]itemlist.Entry, len(items))
+	for i, it := range items {
+		results[i] = it.result
 	}
-	return strconv.Quote(e.Key.Name)
+	theirs := c.api.Items.Response.With(resp, results...)
+
+	switch {
+	case len(items) == 0 || errcodes.TallyOf(theirs).Failed == 0:
+	case len(items) == 1:
+		own := *items[0].outcome
+		own.Retry = retry.After(c.api, c.Request(items), theirs)
+		items[0].outcome = &own
+	default:
+		c.decideRetries(items[:len(items)/2], resp)
+		c.decideRetries(items[len(items)/2:], resp)
+	}
 }

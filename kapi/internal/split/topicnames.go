@@ -2,11 +2,9 @@ package split
 
 import (
 	"fmt"
-	"reflect"
 	"slices"
 
 	"github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/kapi/internal/byname"
 	"github.com/kgen-go/kgen/kapi/internal/itemlist"
 	"github.com/kgen-go/kgen/kapi/internal/unnamed"
 	"github.com/kgen-go/kgen/kwire"
@@ -21,8 +19,8 @@ func FillTopicNames(groups []*Item, describe func(ids []kwire.UUID) (*kafka.Meta
 		if group.outcome.Err != nil {
 			continue
 		}
-		unnamed.CopyNames(group.Result(), group.entry.Value)
-		if wantsAll := group.entry.Value.FieldByName("Topics").IsNil(); wantsAll && topics.Add(group.Result()) {
+		unnamed.CopyNames(group.Result(), group.entry.Value())
+		if wantsAll := group.entry.Value().FieldByName("Topics").IsNil(); wantsAll && topics.Add(group.Result()) {
 			incomplete = append(incomplete, group)
 		}
 	}
@@ -48,24 +46,17 @@ func FillTopicNames(groups []*Item, describe func(ids []kwire.UUID) (*kafka.Meta
 // version of the response has only IDs. No API of Kafka 4.4 that is split by partition
 // has such a version, but a package generated from a later release can.
 func nameTopicsByID(s *itemlist.Shape, results []itemlist.Entry, items []*Item) {
-	hasOnlyID := func(e itemlist.Entry) bool { return e.Key.Primary().TopicID != kwire.UUID{} }
-	if !slices.ContainsFunc(results, hasOnlyID) {
+	if !slices.ContainsFunc(results, itemlist.Entry.HasOnlyID) {
 		return
 	}
 
 	names := map[kwire.UUID]string{}
 	for _, it := range items {
-		names[it.entry.Key.TopicID] = it.entry.Key.Name
+		names[it.entry.Key().TopicID] = it.entry.Name()
 	}
-	for i, result := range results {
-		if hasOnlyID(result) {
-			nameTopic(s, &results[i], names[result.Key.TopicID])
+	for _, result := range results {
+		if result.HasOnlyID() {
+			s.SetName(result, names[result.Key().TopicID])
 		}
 	}
-}
-
-// nameTopic sets the topic name of a partition, both in its key and in its message.
-func nameTopic(s *itemlist.Shape, partition *itemlist.Entry, name string) {
-	partition.Key.Name = name
-	byname.Assign(partition.Topic.FieldByName(s.Name), reflect.ValueOf(name))
 }

@@ -39,9 +39,14 @@ type Topics struct {
 
 // Add records the Topics of result that have an ID but no name, and reports whether there are any.
 func (u *Topics) Add(result reflect.Value) (added bool) {
+	names := byname.Column{Name: "Name"}
 	byname.ForEach(result, "Topics", func(topic reflect.Value) {
+		if name := names.Of(topic); name.Kind() != reflect.String || name.Len() > 0 {
+			return
+		}
+
 		name, id := byname.FieldPointer[string](topic, "Name"), byname.UUID(topic.FieldByName("TopicId"))
-		if name != nil && *name == "" && id != (kwire.UUID{}) {
+		if name != nil && id != (kwire.UUID{}) {
 			if u.names == nil {
 				u.names = map[kwire.UUID][]*string{}
 			}
