@@ -21,9 +21,10 @@ const panicText = "byaddress: the value has another type, or is out of range"
 
 // A Type describes a Go type. There is only one for each.
 type Type struct {
-	goType, pointer reflect.Type
-	size            uintptr
-	setDefaults     func(unsafe.Pointer) // nil if the type lacks the method
+	goType      reflect.Type
+	pointer     unsafe.Pointer // the type word of a *T in an interface
+	size        uintptr
+	setDefaults func(unsafe.Pointer) // nil if the type lacks the method
 }
 
 var types sync.Map // reflect.Type -> *Type
@@ -34,10 +35,11 @@ func TypeOf(t reflect.Type) *Type {
 		return known.(*Type)
 	}
 
-	described := &Type{goType: t, pointer: reflect.PointerTo(t), size: t.Size()}
-	if described.pointer.Implements(reflect.TypeFor[interface{ SetDefaults() }]()) {
+	pointer := reflect.PointerTo(t)
+	described := &Type{goType: t, pointer: wordsOf(reflect.Zero(pointer).Interface()).typ, size: t.Size()}
+	if pointer.Implements(reflect.TypeFor[interface{ SetDefaults() }]()) {
 		// The method is a func(*T), which is called like a function of any other pointer.
-		method, _ := described.pointer.MethodByName("SetDefaults")
+		method, _ := pointer.MethodByName("SetDefaults")
 		reflect.NewAt(method.Type, unsafe.Pointer(&described.setDefaults)).Elem().Set(method.Func)
 	}
 	known, _ := types.LoadOrStore(t, described)
@@ -55,15 +57,30 @@ func (t *Type) Single(v reflect.Value) Rows {
 	return Rows{unsafe.Pointer(v.UnsafeAddr()), 1, t}
 }
 
+// words is the memory layout of an interface that holds a pointer.
+type words struct{ typ, pointer unsafe.Pointer }
+
+func wordsOf(v any) words { return *(*words)(unsafe.Pointer(&v)) }
+
+// IsTargetOf reports whether p is a pointer to a t, which may be nil.
+func (t *Type) IsTargetOf(p any) bool { return wordsOf(p).typ == t.pointer }
+
 // Target is like Single for the value that p points to, and faster. The sequence is empty if p is a nil pointer.
 func (t *Type) Target(p any) Rows {
-	if reflect.TypeOf(p) != t.pointer {
+	w := wordsOf(p)
+	if w.typ != t.pointer {
 		panic(panicText)
 	}
-	if at := reflect.ValueOf(p).UnsafePointer(); at != nil {
-		return Rows{at, 1, t}
+	if w.pointer == nil {
+		return Rows{}
 	}
-	return Rows{}
+	return Rows{w.pointer, 1, t}
+}
+
+// valueAt is like [reflect.NewAt] and Elem, without the search for the type of the pointer.
+func (t *Type) valueAt(at unsafe.Pointer) reflect.Value {
+	w := words{t.pointer, at}
+	return reflect.ValueOf(*(*any)(unsafe.Pointer(&w))).Elem()
 }
 
 // find returns the type and the offset of a field, which index selects as in [reflect.Type.FieldByIndex].
@@ -87,7 +104,7 @@ type Row struct {
 }
 
 // Reflect returns the value, which can be set.
-func (r Row) Reflect() reflect.Value { return reflect.NewAt(r.typ.goType, r.at).Elem() }
+func (r Row) Reflect() reflect.Value { return r.typ.valueAt(r.at) }
 
 // Rows are the elements of a slice. The zero value has none.
 type Rows struct {
@@ -195,10 +212,9 @@ type sliceHeader struct {
 
 // A List is a field that is a slice, in one type of struct.
 type List struct {
-	header Field[sliceHeader]
-	slice  reflect.Type
-	elem   *Type
-	empty  unsafe.Pointer // the data of a slice that is empty, but not nil
+	header      Field[sliceHeader]
+	slice, elem *Type
+	empty       unsafe.Pointer // the data of a slice that is empty, but not nil
 }
 
 // FindList is like [FindField] for a slice of any type.
@@ -209,7 +225,7 @@ func FindList(t *Type, index ...int) (_ *List, fits bool) {
 	}
 	return &List{
 		header: Field[sliceHeader]{t, offset},
-		slice:  slice,
+		slice:  TypeOf(slice),
 		elem:   TypeOf(slice.Elem()),
 		empty:  reflect.MakeSlice(slice, 0, 0).UnsafePointer(),
 	}, true
@@ -241,7 +257,7 @@ func (l *List) Set(r Row, elements Rows) {
 func (l *List) Make(r Row, n int) Rows {
 	header := l.header.In(r)
 	*header = sliceHeader{data: l.empty}
-	reflect.NewAt(l.slice, unsafe.Pointer(header)).Elem().Grow(n) // unlike MakeSlice, it allocates no header
+	l.slice.valueAt(unsafe.Pointer(header)).Grow(n) // unlike MakeSlice, it allocates no header
 	header.len, header.cap = n, n
 	return Rows{header.data, n, l.elem}
 }

@@ -20,8 +20,8 @@ type PerType[L any] struct {
 }
 
 type typeLayout[L any] struct {
-	message reflect.Type
-	layout  L
+	body   *byaddress.Type
+	layout L
 }
 
 // Of returns what find says about the struct that m points to. It returns the zero layout, and
@@ -31,54 +31,80 @@ func (p *PerType[L]) Of(m kwire.Message, isWanted func(kwire.Message) bool, find
 	if list := p.known.Load(); list != nil {
 		known = *list
 	}
-	t := reflect.TypeOf(m)
 	for _, k := range known {
-		if k.message == t {
+		if k.body.IsTargetOf(m) {
 			return &k.layout
 		}
 	}
 
+	t := reflect.TypeOf(m)
 	if !isWanted(m) || t.Kind() != reflect.Pointer || t.Elem().Kind() != reflect.Struct {
 		return &p.none
 	}
-	found := &typeLayout[L]{t, find(t.Elem())}
+	found := &typeLayout[L]{byaddress.TypeOf(t.Elem()), find(t.Elem())}
 	grown := append(slices.Clip(known), found)
 	p.known.Store(&grown) // a layout that a concurrent call drops is found again
 	return &found.layout
 }
 
-// At is like [Field] for a path from [PathOf].
-func At(m kwire.Message, path Path) reflect.Value {
-	if path == nil {
-		return reflect.Value{}
-	}
-	v := reflect.ValueOf(m).Elem()
-	if !v.IsValid() {
-		return v
-	}
-	return v.FieldByIndex(path)
+// A holder is the struct that has a field of a message. That is the message itself, unless it embeds another by a pointer.
+type holder struct {
+	typ *byaddress.Type
+	via Path // to that pointer
 }
 
-// A List is a list at the top level of a message, which a struct may embed. The zero value is a missing list.
+// findHolder returns the holder of the field at a path in the struct body, and the path from there.
+func findHolder(body reflect.Type, path Path) (h holder, rest Path) {
+	h, rest = holder{typ: byaddress.TypeOf(body)}, path
+	for end := 1; end < len(path); end++ {
+		if t := body.FieldByIndex(path[:end]).Type; t.Kind() == reflect.Pointer {
+			h, rest = holder{byaddress.TypeOf(t.Elem()), path[:end]}, path[end:]
+		}
+	}
+	return h, rest
+}
+
+// in returns the holder in m, or no rows if a pointer on the way is nil.
+func (h *holder) in(m kwire.Message) byaddress.Rows {
+	if h.via == nil {
+		return h.typ.Target(m)
+	}
+	if body := Body(m); body.IsValid() {
+		if pointer, err := body.FieldByIndexErr(h.via); err == nil && !pointer.IsNil() {
+			return h.typ.Single(pointer.Elem())
+		}
+	}
+	return byaddress.Rows{}
+}
+
+// A Member is a field of type T at the top level of a message. The zero value is a missing field.
+type Member[T any] struct {
+	holder holder
+	field  byaddress.Field[T]
+}
+
+// In returns the field in m, which has the type for which it was found, or nil if it is missing.
+func (f *Member[T]) In(m kwire.Message) *T {
+	if !f.field.Exists() {
+		return nil
+	}
+	if rows := f.holder.in(m); rows.Len() > 0 {
+		return f.field.In(rows.At(0))
+	}
+	return nil
+}
+
+// A List is like a [Member] for a list of structs.
 type List struct {
-	holder *byaddress.Type // the struct that has the list without a pointer in between
-	via    Path            // to the pointer to holder; nil if that is the message itself
+	holder holder
 	list   *byaddress.List
 }
 
 // FindList returns the list at a path in the struct body. A struct that embeds a message can shadow it.
 func FindList(body reflect.Type, path Path) (_ List, exists bool) {
-	l, inHolder := List{holder: byaddress.TypeOf(body)}, path
-	for end := 1; end < len(path); end++ {
-		if t := body.FieldByIndex(path[:end]).Type; t.Kind() == reflect.Pointer {
-			l.holder, l.via, inHolder = byaddress.TypeOf(t.Elem()), path[:end], path[end:]
-		}
-	}
-
-	if l.list = findStructs(l.holder, inHolder); l.list == nil {
-		return List{}, false
-	}
-	return l, true
+	h, rest := findHolder(body, path)
+	list := findStructs(h.typ, rest)
+	return List{h, list}, list != nil
 }
 
 // findStructs returns nil unless the path leads to a list of structs.
@@ -95,23 +121,18 @@ func (l *List) Elem() *byaddress.Type { return l.list.Elem() }
 
 // In returns the elements of the list in m, which has the type for which the list was found.
 func (l *List) In(m kwire.Message) byaddress.Rows {
-	var holder byaddress.Rows // stays empty behind a nil pointer
-	if l.via != nil {
-		if pointer := At(m, l.via); pointer.IsValid() && !pointer.IsNil() {
-			holder = l.holder.Single(pointer.Elem())
-		}
-	} else if l.list != nil {
-		holder = l.holder.Target(m)
-	}
-
-	if holder.Len() == 0 {
+	if l.list == nil {
 		return byaddress.Rows{}
 	}
-	return l.list.In(holder.At(0))
+	if rows := l.holder.in(m); rows.Len() > 0 {
+		return l.list.In(rows.At(0))
+	}
+	return byaddress.Rows{}
 }
 
 // A Table locates the partitions of all topics in a message. The zero value has no topics.
 type Table struct {
+	body       reflect.Type
 	Topics     List
 	Partitions *byaddress.List
 
@@ -119,17 +140,23 @@ type Table struct {
 	Misfit error
 }
 
-// FindTable returns the table with the named lists in the struct body, or the zero value if one is missing.
+// FindTable returns the table with the named lists in the struct body, which has no topics if one is missing.
 func FindTable(body reflect.Type, topics, partitions string) Table {
 	outer, exists := FindList(body, PathOf(body, topics))
 	if !exists {
-		return Table{}
+		return Table{body: body}
 	}
 	inner := findStructs(outer.Elem(), PathOf(outer.Elem().Reflect(), partitions))
 	if inner == nil {
-		return Table{}
+		return Table{body: body}
 	}
-	return Table{Topics: outer, Partitions: inner}
+	return Table{body: body, Topics: outer, Partitions: inner}
+}
+
+// OfBody returns the named field of the table's message.
+func OfBody[T any](t *Table, name string) Member[T] {
+	h, _ := findHolder(t.body, PathOf(t.body, name))
+	return Member[T]{h, findField[T](t, h.typ, name)}
 }
 
 // OfTopics returns the named field of the table's topics. A NullString counts as its Value.

@@ -18,7 +18,7 @@ type layout struct {
 	topicID byaddress.Field[kwire.UUID]
 	index   byaddress.Field[int32]
 
-	acks    byname.Path
+	acks    byname.Member[int16]
 	records byaddress.Field[[]byte]
 
 	code               byaddress.Field[kerror.Code]
@@ -38,7 +38,8 @@ func findLayout(body reflect.Type) layout {
 		shape = Items.Response
 	}
 
-	l := layout{Table: byname.FindTable(body, shape.List, shape.Partitions), acks: byname.PathOf(body, "Acks")}
+	l := layout{Table: byname.FindTable(body, shape.List, shape.Partitions)}
+	l.acks = byname.OfBody[int16](&l.Table, "Acks")
 	l.name = byname.OfTopics[string](&l.Table, shape.Name)
 	l.topicID = byname.OfTopics[kwire.UUID](&l.Table, "TopicId")
 	l.index = byname.OfPartitions[int32](&l.Table, shape.Index)

@@ -1,7 +1,6 @@
 package produced
 
 import (
-	"github.com/kgen-go/kgen/kapi/internal/byname"
 	"github.com/kgen-go/kgen/kapi/internal/itemlist"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
@@ -70,8 +69,8 @@ func RecordBytes(req kwire.Message) (n int) {
 
 // ExpectsNoResponse reports whether req is a Produce request with Acks 0. It may be a nil pointer.
 func ExpectsNoResponse(req kwire.Message) bool {
-	acks := byname.At(req, layoutOf(req).acks)
-	return acks.IsValid() && acks.IsZero()
+	acks := layoutOf(req).acks.In(req)
+	return acks != nil && *acks == 0
 }
 
 // EachResult calls f for each partition in resp, if that is a Produce response.

@@ -66,9 +66,13 @@ func CutRecords(resp kwire.Message, room int64) kwire.Message {
 }
 
 // FetchWait returns for how many bytes and how long req is willing to wait, or zeros unless it is a Fetch request.
-func FetchWait(req kwire.Message) (minBytes int64, maxWait time.Duration) {
+func FetchWait(req kwire.Message) (minBytes int32, maxWait time.Duration) {
 	l := fetchLayoutOf(req)
-	return byname.Int(byname.At(req, l.minBytes)), time.Duration(byname.Int(byname.At(req, l.maxWaitMs))) * time.Millisecond
+	bytes, ms := l.minBytes.In(req), l.maxWaitMs.In(req)
+	if bytes == nil || ms == nil {
+		return 0, 0
+	}
+	return *bytes, time.Duration(*ms) * time.Millisecond
 }
 
 // fetchResults point into the results for the partitions of one topic.
@@ -102,7 +106,7 @@ func eachFetchedTopic(resp kwire.Message, f func(fetchResults)) {
 
 // A fetchLayout locates the fields of a Fetch request or response. In other messages, all are missing.
 type fetchLayout struct {
-	minBytes, maxWaitMs byname.Path
+	minBytes, maxWaitMs byname.Member[int32]
 
 	byname.Table
 	code    byaddress.Field[kerror.Code]
@@ -117,11 +121,9 @@ func fetchLayoutOf(m kwire.Message) *fetchLayout { return fetchLayouts.Of(m, isF
 func isFetch(m kwire.Message) bool { return apis.BelongsTo(m, kafka.KeyFetch) }
 
 func findFetchLayout(body reflect.Type) fetchLayout {
-	l := fetchLayout{
-		minBytes:  byname.PathOf(body, "MinBytes"),
-		maxWaitMs: byname.PathOf(body, "MaxWaitMs"),
-		Table:     byname.FindTable(body, "Responses", "Partitions"),
-	}
+	l := fetchLayout{Table: byname.FindTable(body, "Responses", "Partitions")}
+	l.minBytes = byname.OfBody[int32](&l.Table, "MinBytes")
+	l.maxWaitMs = byname.OfBody[int32](&l.Table, "MaxWaitMs")
 	l.code = byname.OfPartitions[kerror.Code](&l.Table, "ErrorCode")
 	l.end = byname.OfPartitions[int64](&l.Table, "HighWatermark")
 	l.records = byname.OfPartitions[[]byte](&l.Table, "Records")
