@@ -50,6 +50,7 @@ func (call *serverCall) receive() bool {
 		c.server.logError(err)
 		return false
 	}
+	call.isReusable = c.server.reusesProduceFrames() && isProduceFrame(start)
 	err = call.readFrame(size)
 	c.reportReadError(ctx, err)
 	if call.isBare {
@@ -92,6 +93,9 @@ func (c *serverConn) peekRequest() (size int, start []byte, err error) {
 func (call *serverCall) readFrame(size int) (err error) {
 	c := call.conn
 	isValid := size >= 0 && size <= c.server.maxFrame()
+	if isValid && call.isReusable && size <= budget.LargeFrame {
+		return call.borrowFrame(size)
+	}
 	if isValid && size <= c.reader.Buffered()-sizePrefix { // most requests arrive whole, and need no timer
 		buffered, _ := c.reader.Peek(sizePrefix + size)
 		call.frame = bytes.Clone(buffered[sizePrefix:])

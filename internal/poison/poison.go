@@ -1,0 +1,7 @@
+// Package poison has a switch for the project's own tests, which cannot import the packages below kapi/internal.
+package poison
+
+import "sync/atomic"
+
+// Frames makes every server overwrite the frames that it releases, as it does under the race detector.
+var Frames atomic.Bool

@@ -1,0 +1,114 @@
+// Package framepool reuses the memory of requests, which is most of what a broker allocates. It reads from
+// the reader that it is given, and knows nothing about the content of a frame.
+//
+// It holds spare buffers only weakly. So until one is reused, it is the same garbage as without the
+// pool, and a server's budget need not count it.
+package framepool
+
+import (
+	"fmt"
+	"io"
+	"math/bits"
+	"sync"
+	"weak"
+
+	"github.com/kgen-go/kgen/internal/poison"
+	"github.com/kgen-go/kgen/kapi/internal/race"
+)
+
+const (
+	minSize = 512
+	maxSize = 2 << 20
+
+	// maxUnproven is the memory that a client gets for announcing a size. For a larger frame, it
+	// must first send a sixteenth, as with kwire.ReadFrame.
+	maxUnproven = 64 << 10
+)
+
+// spares has a pool of weak.Pointer[Buffer] for each class of sizes.
+var spares [classes]sync.Pool
+
+// There are four classes for each doubling from minSize to maxSize, so a buffer is less than a quarter too large.
+const classes = 1 + 4*12
+
+func classOf(size int) (class, capacity int) {
+	last := uint(max(size, minSize) - 1)
+	shift := bits.Len(last) - 3
+	steps := int(last>>shift) + 1 // from 5 to 8
+	return 4*(shift-6) + steps - 8, steps << shift
+}
+
+// A Buffer holds a frame until Release.
+type Buffer struct {
+	data []byte
+	self weak.Pointer[Buffer]
+}
+
+func get(size int) *Buffer {
+	class, capacity := classOf(size)
+	for {
+		spare, found := spares[class].Get().(weak.Pointer[Buffer])
+		if !found {
+			break
+		}
+		if b := spare.Value(); b != nil {
+			b.data = b.data[:size]
+			return b
+		}
+	}
+
+	b := &Buffer{data: make([]byte, size, capacity)}
+	b.self = weak.Make(b)
+	return b
+}
+
+// Read reads a frame of at most 2 MiB, whose size prefix has been consumed.
+func Read(r io.Reader, size int) (*Buffer, error) {
+	var start []byte
+	if size > maxUnproven {
+		proof, err := fill(r, nil, min(size/16, maxUnproven))
+		if err != nil {
+			return nil, fmt.Errorf("frame of size %d: %w", size, err)
+		}
+		defer proof.Release()
+		start = proof.data
+	}
+
+	b, err := fill(r, start, size)
+	if err != nil {
+		return nil, fmt.Errorf("frame of size %d: %w", size, err)
+	}
+	return b, nil
+}
+
+// fill returns a buffer of the given size, with start and then bytes from r.
+func fill(r io.Reader, start []byte, size int) (*Buffer, error) {
+	b := get(size)
+	_, err := io.ReadFull(r, b.data[copy(b.data, start):])
+	if err == io.EOF {
+		err = io.ErrUnexpectedEOF
+	}
+	return b, err
+}
+
+// Frame returns the frame. It has no spare capacity, which could hold another client's bytes.
+func (b *Buffer) Frame() []byte { return b.data[:len(b.data):len(b.data)] }
+
+// Memory returns the bytes that b occupies.
+func (b *Buffer) Memory() int { return cap(b.data) }
+
+// Release lets any connection reuse b. A buffer that is never released is collected.
+func (b *Buffer) Release() {
+	class, _ := classOf(len(b.data))
+	spares[class].Put(b.self)
+}
+
+// Poison overwrites a frame under the race detector, so that a test fails if its handler keeps the records.
+func Poison(frame []byte) {
+	if !race.Enabled && !poison.Frames.Load() {
+		return
+	}
+	for n := copy(frame, "\xdb"); n < len(frame); {
+		n += copy(frame[n:], frame[:n])
+	}
+}

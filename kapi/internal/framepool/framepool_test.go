@@ -1,0 +1,123 @@
+package framepool
+
+import (
+	"bytes"
+	"errors"
+	"io"
+	"runtime"
+	"testing"
+
+	"github.com/kgen-go/kgen/internal/poison"
+	"github.com/kgen-go/kgen/kapi/internal/race"
+)
+
+func TestClassesWasteLessThanAQuarter(t *testing.T) {
+	capacities := map[int]int{}
+	for size := 0; size <= maxSize; size++ {
+		class, capacity := classOf(size)
+		if capacity < size || capacity > minSize && capacity >= size+size/4+1 || class < 0 || class >= classes {
+			t.Fatalf("classOf(%d) = %d, %d", size, class, capacity)
+		}
+		if size%64 > 1 { // classes change only at these
+			continue
+		}
+		if other, found := capacities[class]; found && other != capacity {
+			t.Fatalf("class %d has the capacities %d and %d", class, other, capacity)
+		}
+		capacities[class] = capacity
+	}
+}
+
+func numbered(size int) []byte {
+	data := make([]byte, size)
+	for i := range data {
+		data[i] = byte(i % 251)
+	}
+	return data
+}
+
+func TestReadReturnsExactlyTheFrame(t *testing.T) {
+	for _, size := range []int{4, minSize + 1, maxUnproven, maxUnproven + 1, 1_000_000, 999_999, maxSize} {
+		input := numbered(size + 1)
+		r := bytes.NewReader(input)
+
+		b, err := Read(r, size)
+
+		if err != nil {
+			t.Fatal(err)
+		}
+		if frame := b.Frame(); !bytes.Equal(frame, input[:size]) || cap(frame) != size || r.Len() != 1 || b.Memory() < size {
+			t.Errorf("Read(%d) differs from the input, with a capacity of %d, and leaves %d bytes", size, cap(frame), r.Len())
+		}
+		b.Release()
+	}
+}
+
+// A spy notes the largest buffer that it has been asked to fill.
+type spy struct {
+	io.Reader
+	largest int
+}
+
+func (s *spy) Read(p []byte) (int, error) {
+	s.largest = max(s.largest, len(p))
+	return s.Reader.Read(p)
+}
+
+func TestStalledClientHoldsLittleMemory(t *testing.T) {
+	const size = 1 << 20
+	for name, test := range map[string]struct {
+		sent        int
+		getsTheRest bool
+	}{
+		"nothing":            {0, false},
+		"almost_a_sixteenth": {size/16 - 1, false},
+		"a_sixteenth":        {size / 16, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := &spy{Reader: bytes.NewReader(make([]byte, test.sent))}
+
+			_, err := Read(r, size)
+
+			if !errors.Is(err, io.ErrUnexpectedEOF) || r.largest > maxUnproven != test.getsTheRest {
+				t.Errorf("Read() = %v, with a buffer of %d bytes", err, r.largest)
+			}
+		})
+	}
+}
+
+func TestSpareBufferIsReusedButNotKeptAlive(t *testing.T) {
+	b := get(5000)
+	isReused := false
+	for range 100 { // a sync.Pool may drop any item
+		b.Release()
+		next := get(4999)
+		isReused, b = isReused || next == b, next
+	}
+	spare := b.self
+	b.Release()
+
+	runtime.GC()
+
+	if !isReused || spare.Value() != nil {
+		t.Errorf("a buffer is reused: %t, and survives a collection: %t", isReused, spare.Value() != nil)
+	}
+}
+
+func TestPoisonOverwritesOnlyInTests(t *testing.T) {
+	for _, isOn := range []bool{true, false} {
+		poison.Frames.Store(isOn)
+		frame := make([]byte, 1000)
+
+		Poison(frame)
+		Poison(nil)
+
+		want := len(frame)
+		if isOn || race.Enabled {
+			want = 0
+		}
+		if kept := bytes.Count(frame, []byte{0}); kept != want {
+			t.Errorf("with poison.Frames %t, %d bytes are unchanged, want %d", isOn, kept, want)
+		}
+	}
+}

@@ -1,0 +1,53 @@
+package kapi
+
+import (
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi/internal/framepool"
+)
+
+// This file decides whose frames other requests may overwrite. Only the bytes fields and the unknown tagged
+// fields of a request alias its frame. The server keeps none of those beyond the call: its tables, Observe,
+// errors and a gateway's Allow get only numbers and strings, and every write ends before the call does.
+
+// reusesProduceFrames reports whether nobody keeps the records of a Produce request.
+func (s *Server) reusesProduceFrames() bool {
+	if !s.ReuseRecords && s.gateway == nil {
+		return false
+	}
+	h := s.handlers[kafka.KeyProduce]
+	isOnlyForwarded := h.isForwarded && s.gateway.Inspect == nil
+	return h.key == kafka.KeyProduce && (s.ReuseRecords || isOnlyForwarded)
+}
+
+// borrowFrame reads a request of a valid size, up to budget.LargeFrame, into memory from the pool.
+func (call *serverCall) borrowFrame(size int) (err error) {
+	c := call.conn
+	c.reader.Discard(sizePrefix)
+	if size > c.reader.Buffered() {
+		c.state.StartRead()
+	}
+	if call.buffer, err = framepool.Read(c.reader, size); err == nil {
+		call.frame = call.buffer.Frame()
+	}
+	return err
+}
+
+// frameMemory returns the bytes that the frame occupies.
+func (call *serverCall) frameMemory() int {
+	if call.buffer != nil {
+		return call.buffer.Memory()
+	}
+	return len(call.frame)
+}
+
+// releaseFrame ends the life of the request's records. After a panic, or once the connection's context is
+// canceled, work that a handler has started may have been cut loose, so the frame is left to the collector.
+func (call *serverCall) releaseFrame(hasFailed bool) {
+	if !call.isReusable {
+		return
+	}
+	framepool.Poison(call.frame)
+	if call.buffer != nil && !hasFailed && call.conn.ctx.Err() == nil {
+		call.buffer.Release()
+	}
+}
