@@ -1,6 +1,6 @@
 // Package overlap keeps the queue of a connection's overlapping requests: those that have left the reading of
 // the connection to another goroutine. Each waits for the one before it, so they finish and write their
-// responses one at a time. The package sees no message and no connection.
+// responses one at a time. The package also runs those goroutines. It sees no message and no connection.
 package overlap
 
 import (
