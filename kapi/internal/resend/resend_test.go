@@ -1,0 +1,231 @@
+package resend
+
+import (
+	"fmt"
+	"math"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/kgen-go/kgen/kapi/internal/produced"
+)
+
+// A scene is a table with a producer that writes to one partition.
+type scene struct{ Table }
+
+var source = Source{Producer: 7}
+
+// at returns the ID of a batch with one record.
+func at(epoch int16, sequence int32) ID { return ID{Epoch: epoch, Start: sequence, End: sequence + 1} }
+
+// connect accepts connections up to the given number.
+func (s *scene) connect(conn uint64) {
+	for s.accepted.Load() < conn {
+		s.NewConn()
+	}
+}
+
+// start returns what happens to a batch that cannot wait.
+func (s *scene) start(conn uint64, batches ...Batch) (string, []Batch) {
+	s.connect(conn)
+	if s.TryStart(conn, batches) {
+		return "new", batches
+	}
+
+	verdicts, canceled := Verdicts{}, make(chan struct{})
+	close(canceled)
+	switch err := s.Start(conn, batches, verdicts, canceled); {
+	case err != nil:
+		return "superseded", batches
+	case !verdicts.Has(source.Partition):
+		return "admitted", batches
+	}
+	v := verdicts[source.Partition]
+	return map[Reason]string{Resent: fmt.Sprint("resent ", v.Receipt), Overtakes: "overtakes", StillRunning: "running"}[v.Reason], batches
+}
+
+// run starts a batch, and leaves it with a handler.
+func (s *scene) run(conn uint64, id ID) []Batch {
+	_, batches := s.start(conn, Batch{Source: source, ID: id})
+	return batches
+}
+
+func (s *scene) fail(conn uint64, id ID) { s.Finish(conn, s.run(conn, id)) }
+
+// store acknowledges batches, each at 100 above its sequence number.
+func (s *scene) store(conn uint64, ids ...ID) {
+	for _, id := range ids {
+		s.acknowledge(conn, s.run(conn, id), 100+int64(id.Start))
+	}
+}
+
+func (s *scene) acknowledge(conn uint64, batches []Batch, offset int64) {
+	batches[0].Outcome = Outcome{IsAcknowledged: true, HasReceipt: true, Receipt: Receipt{offset, 9}}
+	s.Finish(conn, batches)
+}
+
+func TestFateOfABatch(t *testing.T) {
+	const last = math.MaxInt32
+	all := func(produced.Hash) bool { return true }
+	one := func(s *scene) { s.store(2, at(0, 0)) }
+	six := func(s *scene) { s.store(2, at(0, 0), at(0, 1), at(0, 2), at(0, 3), at(0, 4), at(0, 5)) }
+	running := func(s *scene) { s.run(2, at(0, 0)) }
+	nextEpoch := func(s *scene) { s.connect(3); s.store(2, at(1, 0)) }
+	restored := func(s *scene) { s.store(2, at(0, 0)); s.Restore(source, at(0, 5), 50) }
+	issued := func(second Producer, isRenewal bool) func(*scene) {
+		return func(s *scene) { one(s); s.NoteIssued(Producer{7, 0}, false); s.NoteIssued(second, isRenewal) }
+	}
+
+	for name, test := range map[string]struct {
+		before func(*scene)
+		conn   uint64
+		batch  ID
+		want   string
+	}{
+		"first":               {func(*scene) {}, 1, at(3, 50), "new"},
+		"next":                {one, 2, at(0, 1), "new"},
+		"next_on_a_new_conn":  {one, 3, at(0, 1), "new"},
+		"next_on_an_old_conn": {one, 1, at(0, 1), "new"},
+		"next_after_the_wrap": {func(s *scene) { s.store(2, at(0, last)) }, 3, at(0, 0), "new"},
+
+		"resent":                {one, 2, at(0, 0), "resent {100 9}"},
+		"resent_on_an_old_conn": {one, 1, at(0, 0), "resent {100 9}"},
+		"other_checksum":        {one, 2, ID{End: 1, Checksum: 1}, "new"},
+		"other_length":          {one, 2, ID{End: 2}, "new"},
+		"fifth_last":            {six, 2, at(0, 1), "resent {101 9}"},
+		"sixth_last":            {six, 2, at(0, 0), "new"},
+		"sixth_last_old_conn":   {six, 1, at(0, 0), "superseded"},
+		"failed":                {func(s *scene) { s.fail(2, at(0, 0)) }, 3, at(0, 0), "new"},
+		"resend_keeps_receipt":  {func(s *scene) { one(s); s.acknowledge(2, s.run(2, at(0, 0)), 5) }, 2, at(0, 0), "resent {100 9}"},
+
+		"gap":                       {one, 2, at(0, 2), "new"},
+		"gap_on_a_new_conn":         {one, 3, at(0, 2), "overtakes"},
+		"gap_on_a_new_conn_again":   {func(s *scene) { one(s); s.fail(3, at(0, 2)) }, 3, at(0, 2), "new"},
+		"gap_on_an_abandoned_conn":  {func(s *scene) { one(s); s.fail(3, at(0, 1)) }, 2, at(0, 2), "superseded"},
+		"gap_behind_a_running_one":  {func(s *scene) { one(s); s.fail(3, at(0, 1)); s.run(2, at(0, 1)) }, 2, at(0, 2), "new"},
+		"old_conn_stays_abandoned":  {func(s *scene) { one(s); s.fail(3, at(0, 1)); s.fail(2, at(0, 1)) }, 2, at(0, 2), "superseded"},
+		"new_epoch_from_0":          {one, 3, at(1, 0), "new"},
+		"new_epoch_from_1":          {one, 3, at(1, 1), "overtakes"},
+		"old_epoch_on_the_same":     {nextEpoch, 2, at(0, 4), "new"},
+		"old_epoch_on_a_fenced":     {nextEpoch, 3, at(0, 4), "superseded"},
+		"old_epoch_on_a_later_conn": {nextEpoch, 4, at(0, 4), "new"},
+		"fence_moves_with_epoch":    {func(s *scene) { one(s); nextEpoch(s) }, 3, at(0, 4), "superseded"},
+		"fence_stays_in_an_epoch":   {func(s *scene) { nextEpoch(s); s.connect(4); s.store(2, at(1, 1)) }, 4, at(0, 4), "new"},
+
+		"behind_a_running_one":   {running, 2, at(0, 1), "new"},
+		"copy_of_a_running_one":  {running, 2, at(0, 0), "running"},
+		"running_on_another":     {running, 3, at(0, 1), "running"},
+		"one_of_two_has_ended":   {func(s *scene) { b := s.run(2, at(0, 0)); s.run(2, at(0, 1)); s.Finish(2, b) }, 3, at(0, 1), "running"},
+		"refused_is_not_running": {func(s *scene) { one(s); s.run(3, at(0, 2)) }, 4, at(0, 1), "new"},
+
+		"restored":                {restored, 3, at(0, 5), "resent {50 -1}"},
+		"stuck_before_a_restore":  {restored, 2, at(0, 3), "superseded"},
+		"gap_after_a_restore":     {restored, 2, at(0, 7), "overtakes"},
+		"next_after_a_restore":    {restored, 2, at(0, 6), "new"},
+		"restored_twice":          {func(s *scene) { six(s); s.Restore(source, at(0, 5), 50) }, 2, at(0, 1), "resent {101 9}"},
+		"restored_in_its_handler": {func(s *scene) { b := s.run(2, at(0, 0)); s.Restore(source, at(0, 0), 50); s.acknowledge(2, b, 60) }, 2, at(0, 0), "resent {60 9}"},
+		"truncated_at_it":         {func(s *scene) { one(s); s.Forget(100, all) }, 2, at(0, 0), "new"},
+		"truncated_behind_it":     {func(s *scene) { one(s); s.Forget(101, all) }, 2, at(0, 0), "resent {100 9}"},
+		"truncated_elsewhere":     {func(s *scene) { one(s); s.Forget(0, func(produced.Hash) bool { return false }) }, 2, at(0, 0), "resent {100 9}"},
+		"deleted_without_offset":  {func(s *scene) { s.Restore(source, at(0, 0), -1); s.Forget(0, all) }, 2, at(0, 0), "new"},
+		"ID_is_issued_twice":      {issued(Producer{7, 0}, false), 2, at(0, 0), "new"},
+		"ID_is_renewed":           {issued(Producer{7, 0}, true), 2, at(0, 0), "resent {100 9}"},
+		"ID_gets_another_epoch":   {issued(Producer{7, 1}, false), 2, at(0, 0), "resent {100 9}"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := new(scene)
+			test.before(s)
+
+			if got, _ := s.start(test.conn, Batch{Source: source, ID: test.batch}); got != test.want {
+				t.Errorf("the batch is %q, want %q", got, test.want)
+			}
+		})
+	}
+}
+
+func TestReceiptDoesNotCoverOtherData(t *testing.T) {
+	s := new(scene)
+	s.store(1, at(0, 0))
+
+	if got, _ := s.start(1, Batch{Source: source, ID: at(0, 0), HasCompany: true}); got != "admitted" {
+		t.Errorf("the batch is %q, want it to reach the handler", got)
+	}
+}
+
+func TestTryStartStartsAllOrNone(t *testing.T) {
+	s, other := new(scene), Batch{Source: Source{Producer: 8}, ID: at(0, 0)}
+	s.store(1, at(0, 0))
+
+	isStarted := s.TryStart(1, []Batch{other, {Source: source, ID: at(0, 0)}})
+
+	if got, _ := s.start(2, other); isStarted || got != "new" {
+		t.Errorf("TryStart() = %t, and its new batch is then %q", isStarted, got)
+	}
+}
+
+func TestResentBatchWaitsForItsOriginal(t *testing.T) {
+	for name, test := range map[string]struct {
+		takes, waits time.Duration
+		want         Verdict
+	}{
+		"in_time":  {5*time.Second - 1, 5*time.Second - 1, Verdict{Reason: Resent, Receipt: Receipt{100, 9}}},
+		"too_slow": {time.Minute, 5 * time.Second, Verdict{Reason: StillRunning}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				s, verdicts, started := new(scene), Verdicts{}, time.Now()
+				original := s.run(1, at(0, 0))
+				time.AfterFunc(time.Second, func() { s.Finish(3, nil) }) // an unrelated request wakes it too
+				defer time.AfterFunc(test.takes, func() { s.acknowledge(1, original, 100) }).Stop()
+
+				err := s.Start(2, []Batch{{Source: source, ID: at(0, 0)}}, verdicts, nil)
+
+				if got, waited := verdicts[source.Partition], time.Since(started); err != nil || got != test.want || waited != test.waits {
+					t.Errorf("got %v, %v after %v, want %v after %v", got, err, waited, test.want, test.waits)
+				}
+			})
+		})
+	}
+}
+
+func TestSequenceNumbersWrapAround(t *testing.T) {
+	const half = math.MaxInt32 / 2
+	for _, test := range []struct {
+		a, b int32
+		want bool
+	}{
+		{1, 0, true},
+		{0, 0, false},
+		{0, 1, false},
+		{0, math.MaxInt32, true},
+		{math.MaxInt32, 0, false},
+		{math.MinInt32, 0, false}, // the end of a batch that has the last number
+		{half - 1, 0, true},
+		{half, 0, false},
+	} {
+		if got := IsLater(test.a, test.b); got != test.want {
+			t.Errorf("IsLater(%d, %d) = %t", test.a, test.b, got)
+		}
+	}
+}
+
+func TestRecentMapKeepsOneToTwoGenerations(t *testing.T) {
+	var m recentMap[int, bool]
+	next := 0
+	addKeys := func(n int) {
+		for range n {
+			m.touch(next)
+			next++
+		}
+	}
+	const unused, used = -1, -2
+	*m.touch(unused), *m.touch(used) = true, true
+
+	addKeys(2*maxSources - 3)
+	wasKept := m.get(unused) && *m.touch(used)
+	addKeys(1)
+
+	if !wasKept || m.get(unused) || !m.get(used) {
+		t.Errorf("both are kept at first: %t; then the unused key: %t, and the used one: %t", wasKept, m.get(unused), m.get(used))
+	}
+}
