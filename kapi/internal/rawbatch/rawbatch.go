@@ -92,18 +92,6 @@ func (b Batch) SetNumbers(n Numbers) {
 	binary.BigEndian.PutUint32(b[posCRC:], binary.BigEndian.Uint32(b[posCRC:])^change)
 }
 
-// This file supplies the numbers by which a broker recognizes a batch that Produce sends again.
-//
-// A broker accepts a producer's batches for a partition only in sequence, but concurrent calls can
-// overtake each other. Each call therefore borrows a whole series of numbers until it returns, and
-// no series ever has two batches in flight. For example, with batches of ten records:
-//
-//	call                       producer ID  epoch  sequence
-//	A                          7            0      0
-//	B, while A runs            8            0      0
-//	C, after A has succeeded   7            0      10
-//	D, after C has failed      7            1      0
-
 // Numbers identify a batch within its partition.
 type Numbers struct {
 	ProducerID int64

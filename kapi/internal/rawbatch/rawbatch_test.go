@@ -35,3 +35,47 @@ func FuzzRawBatch(f *testing.F) {
 		}
 	})
 }
+
+func TestHeaderFields(t *testing.T) {
+	b := Batch(batches.One(0, -1, "a pear"))
+	want := Numbers{ProducerID: 1 << 40, Epoch: 0x0102, Sequence: 0x03040506}
+
+	b.SetNumbers(want)
+
+	if got := b.Numbers(); got != want || uint32(b.Checksum()) != crc32.Checksum(b[21:], castagnoli()) {
+		t.Errorf("got the numbers %+v and the checksum %#x, want %+v", got, b.Checksum(), want)
+	}
+}
+
+func TestFirstBatch(t *testing.T) {
+	numbered := func(id int64, sequence int32) Batch {
+		b := Batch(batches.One(0, -1, "a pear"))
+		b.SetNumbers(Numbers{ProducerID: id, Sequence: sequence})
+		return b
+	}
+	whole := numbered(0, 0)
+	oldFormat := bytes.Clone(whole)
+	oldFormat[16] = 1
+
+	for name, test := range map[string]struct {
+		data        Batch
+		size        int
+		hasSequence bool
+	}{
+		"whole":       {whole, len(whole), true},
+		"followed":    {append(bytes.Clone(whole), 0), len(whole), true},
+		"only_header": {whole[:HeaderSize], HeaderSize, true},
+		"less":        {whole[:HeaderSize-1], HeaderSize - 1, false},
+		"no_length":   {whole[:11], 11, false},
+		"old_format":  {oldFormat, len(whole), false},
+		"no_producer": {numbered(-1, 0), len(whole), false},
+		"marker":      {numbered(0, -1), len(whole), false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := test.data
+			if b.FirstSize() != test.size || b.IsFollowed() != (name == "followed") || b.HasSequence() != test.hasSequence {
+				t.Errorf("FirstSize() = %d, IsFollowed() = %t, HasSequence() = %t", b.FirstSize(), b.IsFollowed(), b.HasSequence())
+			}
+		})
+	}
+}
