@@ -12,18 +12,23 @@ import (
 // A column of the table divides the CPU time of a subject by that of another.
 type column struct{ subject, base string }
 
-var columns = []column{
-	{kgenLoop, kmsgLoop},
-	{kgenTuned, kmsgTuned},
-	{kgenTuned, kgenLoop},
-	{kapiServer, kmsgLoop},
-	{kapiServer, bound},
-	{ownServer, kapiServer},
-	{lockedServer, kapiServer},
-	{laterServer, kapiServer},
-	{contextServer, kapiServer},
-	{exampleProxy, copyProxy},
-	{gateway, copyProxy},
+// usualTables are the columns for docs/reference/performance.md, and those for ../../README.md.
+var usualTables = [][]column{
+	{
+		{kapiServer, kmsgLoop},
+		{ownServer, kapiServer},
+		{laterServer, kapiServer},
+		{exampleProxy, copyProxy},
+		{gateway, copyProxy},
+	},
+	{
+		{kgenLoop, kmsgLoop},
+		{kgenTuned, kmsgTuned},
+		{kgenTuned, kgenLoop},
+		{kapiServer, bound},
+		{lockedServer, kapiServer},
+		{contextServer, kapiServer},
+	},
 }
 
 // baseColumns compare this build with another, whose subjects have basePrefix before their names.
@@ -37,17 +42,17 @@ var baseColumns = []column{
 
 const basePrefix = "base "
 
-// chooseColumns returns a column for each argument, or else the usual ones.
-func chooseColumns(args []string, hasBase bool) ([]column, error) {
+// chooseTables returns a table with a column for each argument, or else the usual ones.
+func chooseTables(args []string, hasBase bool) ([][]column, error) {
 	switch {
 	case len(args) == 0 && hasBase:
-		return baseColumns, nil
+		return [][]column{baseColumns}, nil
 	case len(args) == 0:
-		return columns, nil
+		return usualTables, nil
 	}
 
 	subjects := map[string]string{} // by their names without backticks
-	for _, name := range subjectsOf(columns) {
+	for _, name := range subjectsOf(usualTables) {
 		plain := strings.ReplaceAll(name, "`", "")
 		subjects[plain] = name
 		if hasBase {
@@ -64,11 +69,11 @@ func chooseColumns(args []string, hasBase bool) ([]column, error) {
 		}
 		chosen = append(chosen, c)
 	}
-	return chosen, nil
+	return [][]column{chosen}, nil
 }
 
-func subjectsOf(columns []column) (names []string) {
-	for _, c := range columns {
+func subjectsOf(tables [][]column) (names []string) {
+	for _, c := range slices.Concat(tables...) {
 		names = append(names, c.subject, c.base)
 	}
 	slices.Sort(names)

@@ -31,12 +31,12 @@ func TestEverySubjectServesEveryLoad(t *testing.T) {
 		short[i].count = 2
 	}
 
-	all := slices.Concat(columns, baseColumns[:1])
+	all := append(slices.Clip(usualTables), baseColumns[:1])
 
 	var out strings.Builder
-	table{columns: all, loads: short, passes: 1, memory: memory{storeSize: 2 << 20, hasObjects: true}, baseProgram: must(os.Executable())}.print(&out)
+	run{tables: all, loads: short, passes: 1, memory: memory{storeSize: 2 << 20, hasObjects: true}, baseProgram: must(os.Executable())}.print(&out)
 
-	if got, want := strings.Count(out.String(), "±"), len(loads)*len(all); got != want {
+	if got, want := strings.Count(out.String(), "±"), len(loads)*len(slices.Concat(all...)); got != want {
 		t.Errorf("the table has %d ratios, want %d:\n%s", got, want, &out)
 	}
 }
@@ -54,10 +54,10 @@ func TestArgumentsChooseColumns(t *testing.T) {
 		"unknown subject":   {"gateway/sarama", false, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got, err := chooseColumns([]string{test.arg}, test.hasBase)
+			tables, err := chooseTables([]string{test.arg}, test.hasBase)
 
-			if !slices.Equal(got, test.want) || (err == nil) != (test.want != nil) {
-				t.Errorf("chooseColumns(%q) = %q, %v; want %q", test.arg, got, err, test.want)
+			if got := slices.Concat(tables...); !slices.Equal(got, test.want) || (err == nil) != (test.want != nil) {
+				t.Errorf("chooseTables(%q) = %q, %v; want %q", test.arg, got, err, test.want)
 			}
 		})
 	}
