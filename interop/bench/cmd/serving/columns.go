@@ -17,6 +17,7 @@ var usualTables = [][]column{
 	{
 		{kapiServer, kmsgLoop},
 		{ownServer, kapiServer},
+		{reusingServer, kapiServer},
 		{laterServer, kapiServer},
 		{exampleProxy, copyProxy},
 		{gateway, copyProxy},
