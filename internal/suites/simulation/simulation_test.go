@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/kgen-go/kgen/internal/poison"
 )
 
 var (
@@ -21,6 +23,7 @@ var (
 func TestSimulation(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1)) // faster, and more often repeatable
 	defer debug.SetGCPercent(debug.SetGCPercent(400))
+	defer poison.Frames.Store(poison.Frames.Swap(true)) // so that a frame which is released too early is a corrupt batch
 	count := cmp.Or(*seeds, 1000)
 	if testing.Short() {
 		count = cmp.Or(*seeds, 20)
