@@ -82,6 +82,7 @@ func Rename(m, req kwire.Message, version int16, rename Func) (kwire.Message, er
 //
 // Old versions of SyncGroup do not say whether the data is a consumer's. So unless isConsumers is set, data that does
 // not decode stays as it is. Other data keeps all its bytes but the names, so that the way back restores it.
+// The exception is a negative length, which stands for null and becomes -1.
 func (r renamer) memberData(data members.Data, isConsumers bool) error {
 	if len(*data.Bytes) < 2 { // it names no topic
 		return nil
