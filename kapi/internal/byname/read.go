@@ -28,6 +28,7 @@ func FieldOrSelf(v reflect.Value, name string) reflect.Value {
 	return v.FieldByName(name)
 }
 
+// Int returns the value of a signed integer field.
 func Int(v reflect.Value) int64 {
 	if !v.CanInt() {
 		return 0
@@ -46,6 +47,7 @@ func String(v reflect.Value) kwire.NullString {
 	return kwire.NullString{}
 }
 
+// UUID returns the value of a UUID field.
 func UUID(v reflect.Value) kwire.UUID {
 	if !v.IsValid() {
 		return kwire.UUID{}
@@ -53,6 +55,7 @@ func UUID(v reflect.Value) kwire.UUID {
 	return *v.Addr().Interface().(*kwire.UUID)
 }
 
+// Len returns the length of a list, and 0 for any other value.
 func Len(v reflect.Value) int {
 	if v.Kind() != reflect.Slice {
 		return 0

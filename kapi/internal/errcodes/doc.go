@@ -1,3 +1,3 @@
 // Package errcodes finds the error codes of a response, with one cached tree for each type.
-// It only reads messages.
+// It touches only messages, and changes none.
 package errcodes

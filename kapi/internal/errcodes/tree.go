@@ -154,20 +154,20 @@ func (t *Tree) firstSet(v reflect.Value) (code kerror.Code) {
 	return code
 }
 
-// A sentOutcome says what a client sees in a response. A success inside a failed result does not count.
-type sentOutcome struct{ HasFailure, HasSuccess bool }
+// An Outcome says what a client sees in a response. A success inside a failed result does not count.
+type Outcome struct{ HasFailure, HasSuccess bool }
 
 // SentIn returns what a client of the given version sees in resp.
-func (t *Tree) SentIn(resp kwire.Message, version int16) (sent sentOutcome) {
+func (t *Tree) SentIn(resp kwire.Message, version int16) (sent Outcome) {
 	converted, err := legacy.OldForm(resp, version)
 	if err != nil {
-		return sentOutcome{HasFailure: true} // the server closes the connection
+		return Outcome{HasFailure: true} // the server closes the connection
 	}
 	t.addSent(&sent, byname.Body(converted), version)
 	return sent
 }
 
-func (t *Tree) addSent(sent *sentOutcome, v reflect.Value, version int16) {
+func (t *Tree) addSent(sent *Outcome, v reflect.Value, version int16) {
 	eachStruct(v, func(s reflect.Value) {
 		hasCode := false
 		for i := range t.fields {

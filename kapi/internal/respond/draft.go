@@ -52,13 +52,15 @@ func NewRules(key kafka.Key, req, resp kwire.Message) *Rules {
 
 // A Draft is a response on its way to a handler and back.
 type Draft struct {
-	rules     *Rules
-	req, Resp kwire.Message
-	version   int16
-	batches   int     // of Produce before the handler ran
-	lengths   lengths // of the lists of results before the handler ran
-	carriers  int     // the result of legacy.GroupErrorCarriers before the handler ran
-	Mistake   error   // of the handler, for Server.Log
+	rules    *Rules
+	req      kwire.Message
+	version  int16
+	batches  int     // of Produce before the handler ran
+	lengths  lengths // of the lists of results before the handler ran
+	carriers int     // the result of legacy.GroupErrorCarriers before the handler ran
+
+	Resp    kwire.Message // for the handler to fill in
+	Mistake error         // of the handler, for Server.Log
 }
 
 // Start returns the response that the handler starts with.
