@@ -4,9 +4,28 @@ package gencmd
 // This file finds the packages there that no directive accounts for.
 
 import (
+	"fmt"
+	"slices"
+
 	"github.com/kgen-go/kgen/internal/gotool/directive"
 	"github.com/kgen-go/kgen/internal/gotool/ospath"
 )
+
+// addNested adds a failed job for each such package. None gets a job that runs, because
+// its module may pin another kgen, or have a script of its own that edits the package.
+func (s *survey) addNested(listing *directive.Listing) {
+	if len(s.unread) == 0 || s.noScripts {
+		return
+	}
+
+	dirs := slices.DeleteFunc(dirsWithoutDirective(listing.Nested()), func(dir string) bool { return s.job(dir) != nil })
+	s.addRecorded(dirs)
+	for _, dir := range dirs {
+		if job := s.job(dir); job != nil {
+			job.err = fmt.Errorf("%w\n\tit is in a nested module, which -no-scripts skips unless you name it too", job.err)
+		}
+	}
+}
 
 // dirsWithoutDirective returns the directories of listings that none of their directives generates with any version of kgen.
 func dirsWithoutDirective(listings []*directive.Listing) []string {
