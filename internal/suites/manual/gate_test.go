@@ -51,12 +51,17 @@ func TestCheckWorkflow(t *testing.T) {
 	_, steps := parseWorkflow(checkWorkflow(t))
 	r.check(os.WriteFile(filepath.Join(r.module, "../gate.sh"), []byte(strings.Join(steps, "\n")), 0o666))
 
+	// After a push to main, the base branch has the change too.
+	r.run(`git clone -q . ../pushed && (cd ../pushed && git reset -q --hard origin/incompatible && git update-ref refs/remotes/origin/main HEAD
+		BEFORE=$(git rev-parse HEAD~2) GITHUB_BASE_REF= GITHUB_REF=refs/heads/main sh -e ../gate.sh 2>&1) || echo "the job fails with $?"`)
+	contains(t, "the log of main", r.stdout, "TimeoutMs: type uint32, was int32", "the job fails with 1")
+
 	for branch, want := range map[string][]string{
 		"compatible":   {"Versions: Job 2", "the job passes"},
 		"outdated":     {"wire/job.go", "the job fails with 1"},
 		"incompatible": {"TimeoutMs: type uint32, was int32", "the job fails with 1"},
 	} {
-		r.run("unset GITHUB_BASE_REF; branch=" + branch + `
+		r.run("unset GITHUB_BASE_REF GITHUB_REF; branch=" + branch + `
 			git clone -q -b $branch . ../$branch
 			(cd ../$branch && sh -e ../gate.sh 2>&1) && echo "the job passes" || echo "the job fails with $?"`)
 
