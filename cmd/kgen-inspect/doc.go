@@ -511,8 +511,9 @@
 //	all       also accept unknown keys and values, such as those of a future Kafka;
 //	          kgen ignores them, so the encoding may be wrong
 //
-// No level includes tag-contiguous, which rejects gaps between tag numbers as Kafka's generator
-// does, or the two rules for overlays. To accept those, name them.
+// To accept one of these rules, name it, because no level includes them: tag-contiguous, which
+// rejects gaps between tag numbers as Kafka's generator does, the two rules for overlays,
+// header-field-order, nested-empty-struct and struct-expansion.
 //
 // A field's entityType says what the field identifies, as "topicName" does. At the default
 // level, an unknown entityType is usually only a warning; docs/reference/schema-language.md
