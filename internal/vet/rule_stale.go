@@ -22,7 +22,8 @@ import (
 // It misses a write after "req := newRequest()", because it cannot tell whether that helper
 // reserved room for all elements; see mayReserve. It can also miss a write through a map of
 // pointers, especially in a loop over another map, if the pointer is copied to another variable,
-// or if a condition or a call may skip the write; see mayRevisit.
+// or if a condition or a call may skip the write; see mayRevisit. And it misses the write if
+// further elements are added only inside an if or a loop that precedes it.
 func (c *checker) checkStale(add *ast.CallExpr, list ast.Expr) {
 	if c.constructed(add) == nil {
 		return // the user's own structs can embed pointers, which do not move

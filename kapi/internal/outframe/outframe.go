@@ -159,7 +159,7 @@ func (f Frame) Send(conn io.Writer) error {
 		return writeBuffered(conn, f.parts)
 	}
 
-	// Package net keeps its list of the parts until conn closes; see docs/reference/limits.md.
+	// Package net keeps its list of the parts until conn closes, which takes at most 24 KiB.
 	for parts := range slices.Chunk(f.parts, maxParts) {
 		if _, err := parts.WriteTo(conn); err != nil {
 			return err

@@ -156,6 +156,7 @@ func (c *Cache) MarkAllSuspect() {
 
 // Fail records that the routes to addr have failed. Until the next lookup, further failures of
 // a route do not count, because all calls that are in flight report the same one.
+// It scans all routes, so a large cache makes a failure slower to handle.
 func (c *Cache) Fail(addr string) {
 	if addr == AnyAddr {
 		return
