@@ -26,4 +26,3 @@ func (t Target) String() string {
 	}
 	return "unknown target"
 }
-
