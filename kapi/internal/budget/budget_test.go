@@ -115,6 +115,19 @@ func TestEachConsumerGetsHalfOfTheRoom(t *testing.T) {
 	}
 }
 
+func TestOnlyGrowthBeyondThePoolIsAShortage(t *testing.T) {
+	p, held := &responsePool{limit: 100}, int64(0)
+	var got []uint64
+	for _, size := range []int64{100, 101, 150, 150, 120} {
+		p.resize(&held, size)
+		got = append(got, p.shortages.Load())
+	}
+
+	if diff := cmp.Diff([]uint64{0, 1, 2, 2, 2}, got); diff != "" {
+		t.Errorf("shortages (-want +got):\n%s", diff)
+	}
+}
+
 func TestResponseThatCannotBeCutIsDroppedOnlyFarBeyondThePool(t *testing.T) {
 	for name, test := range map[string]struct {
 		pool   int64

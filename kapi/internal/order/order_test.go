@@ -55,6 +55,10 @@ type call struct {
 	resp kwire.Message
 }
 
+func (c *call) results() []kafka.ProduceResponsePartitionProduceResponse {
+	return c.resp.(*kafka.ProduceResponse).Responses[0].PartitionResponses
+}
+
 func (r *rig) start(batches string) *call {
 	c, req := new(call), kwire.Message(request(batches))
 	if _, isClear := c.Start(&r.conn, req, version, !r.isAcks0); !isClear {
@@ -132,6 +136,7 @@ func TestResultsOfARequest(t *testing.T) {
 		"behind_a_panic":         {func(r *rig) { r.start("0:0").Finish() }, "0:1", "0:" + refused},
 		"behind_a_lost_result":   {func(r *rig) { c := r.start("0:0"); c.resp = kafka.NewProduceResponse(); r.finish(c) }, "0:1", "0:" + refused},
 		"behind_a_failed_Acks_0": {func(r *rig) { r.isAcks0 = true; r.serveWith(failure, "0:0") }, "0:1", "0:" + refused},
+		"behind_mixed_results":   {func(r *rig) { c := r.start("0:0 0:-1"); c.results()[1].ErrorCode = failure; r.finish(c) }, "0:1", "0:" + refused},
 		"without_numbers":        {func(r *rig) { r.serveWith(failure, "0:0") }, "0:-1", "0:100@100"},
 
 		"resent":                 {func(r *rig) { r.serve("0:0 1:0") }, "1:0", "1:101@101"},
@@ -142,6 +147,7 @@ func TestResultsOfARequest(t *testing.T) {
 		"resent_known_copy":      {func(r *rig) { r.serveWith(kerror.DuplicateSequenceNumber, "0:0") }, "0:0", "0:100@100"},
 		"resent_with_Acks_0":     {func(r *rig) { r.serve("0:0"); r.isAcks0 = true }, "0:0", "0:101@101"},
 		"resent_after_withheld":  {func(r *rig) { r.isWithheld = true; r.serve("0:0"); r.isWithheld = false }, "0:0", "0:100@100"},
+		"resent_withheld_at_0":   {func(r *rig) { r.isWithheld = true; c := r.start("0:0"); c.results()[0].BaseOffset = 0; r.finish(c) }, "0:0", "0:0@-1"},
 		"resent_without_table":   {func(r *rig) { r.conn = Conn{}; r.serve("0:0") }, "0:0", "0:101@101"},
 
 		"restored":            {func(r *rig) { r.server.Restore(first, 50, batch(0)) }, "0:0 1:0", "0:50@-1 1:100@100"},
@@ -167,6 +173,21 @@ func TestResultsOfARequest(t *testing.T) {
 	}
 }
 
+func TestReceiptDoesNotCoverDataBehindItsBatch(t *testing.T) {
+	r := new(rig)
+	r.conn = r.server.NewConn()
+	r.serve("0:0")
+	req := request("0:0")
+	req.TopicData[0].PartitionData[0].Records = append(batch(0), batch(1)...)
+
+	var c Request
+	c.Start(&r.conn, req, version, true)
+
+	if admitted, err := c.HoldBack(req, nil); admitted != req || err != nil {
+		t.Errorf("HoldBack() = %v, %v, want the whole request", admitted, err)
+	}
+}
+
 func TestOverlappingBatchFailsBehindAFailure(t *testing.T) {
 	r := &rig{code: kerror.KafkaStorageError}
 	r.conn = r.server.NewConn()
@@ -180,7 +201,7 @@ func TestOverlappingBatchFailsBehindAFailure(t *testing.T) {
 	if want := "0:NOT_ENOUGH_REPLICAS 1:101@101"; got != want || !errors.Is(err, kerror.NotEnoughReplicas.Err()) {
 		t.Errorf("got the results %q and the error %v, want %q", got, err, want)
 	}
-	if code := behind.resp.(*kafka.ProduceResponse).Responses[0].PartitionResponses[0].ErrorCode; code != kerror.None {
+	if code := behind.results()[0].ErrorCode; code != kerror.None {
 		t.Errorf("the handler's response has changed to %v", code)
 	}
 	if got, want := r.serve("0:0")+" "+r.serve("0:1"), "0:102@102 0:103@103"; got != want {

@@ -152,6 +152,17 @@ func TestReceiptDoesNotCoverOtherData(t *testing.T) {
 	}
 }
 
+func TestReceiptDoesNotReplaceARefusal(t *testing.T) {
+	s, verdicts := new(scene), Verdicts{source.Partition: {Reason: Overtakes}}
+	s.store(1, at(0, 0))
+
+	err := s.Start(1, []Batch{{Source: source, ID: at(0, 0)}}, verdicts, nil)
+
+	if got := verdicts[source.Partition]; got.Reason != Overtakes || err != nil {
+		t.Errorf("the verdict has become %v (%v)", got, err)
+	}
+}
+
 func TestTryStartStartsAllOrNone(t *testing.T) {
 	s, other := new(scene), Batch{Source: Source{Producer: 8}, ID: at(0, 0)}
 	s.store(1, at(0, 0))

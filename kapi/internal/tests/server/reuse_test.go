@@ -5,6 +5,7 @@ import (
 	"context"
 	"net"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -14,6 +15,7 @@ import (
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/poison"
 	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kapi/internal/fixtures/private"
 	"github.com/kgen-go/kgen/kapi/internal/race"
 	. "github.com/kgen-go/kgen/kapi/internal/tests/kapitest"
 	"github.com/kgen-go/kgen/kerror"
@@ -36,7 +38,6 @@ func produceEachSize(t *testing.T, s *kapi.Server) (sent [][]byte) {
 	c := NewPipeClient(t, s)
 	for i, size := range frameSizes {
 		req := SequencedRequest(1, int32(i), size)
-		req.TopicData[0].Name = "orders"
 		sent = append(sent, recordsIn(req))
 		c.Post(RequestFrameOf(req, 9))
 	}
@@ -99,6 +100,81 @@ func TestReuseRecordsSparesOtherAPIsAndAnswer(t *testing.T) {
 
 		if synctest.Wait(); string(assignment) != "kept" || !bytes.Equal(frame, sequencedFrame(0)[4:]) {
 			t.Errorf("the assignment is %q, and the argument of Answer is %x", assignment, frame)
+		}
+	})
+}
+
+func TestReuseRecordsSparesAPrivateAPIWithTheKeyOfProduce(t *testing.T) {
+	poisonFrames(t)
+	synctest.Test(t, func(t *testing.T) {
+		var kept kwire.Tags
+		s, sent := &kapi.Server{ReuseRecords: true}, private.NewPutRequest()
+		kapi.Handle(s, func(_ *Header, req *private.PutRequest, _ *private.PutResponse) error {
+			kept = req.UnknownTags
+			return nil
+		})
+		sent.UnknownTags.Set(9, []byte("kept"))
+		c := NewPipeClient(t, s)
+
+		c.Post(RequestFrameOf(sent, 1))
+		c.DiscardResponses()
+
+		if synctest.Wait(); !kept.Equal(sent.UnknownTags) {
+			t.Error("the tagged field has changed")
+		}
+	})
+}
+
+func TestReuseRecordsReusesMemory(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const requests = 50 // the collector, or the race detector, can drop any spare frame
+		places := map[*byte]bool{}
+		s := &kapi.Server{ReuseRecords: true}
+		kapi.Handle(s, func(h *Header, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+			places[&recordsIn(req)[0]] = true
+			return AcknowledgeAll(h, req, resp)
+		})
+		c := NewPipeClient(t, s)
+
+		postSequences(c, 0, requests)
+		c.ProduceCodes(requests)
+
+		if len(places) == requests {
+			t.Error("each request has had new memory")
+		}
+	})
+}
+
+func TestOverlappingRequestPaysForItsWholeBuffer(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const bufferSize = 5 << 10 // the next above 4 KiB
+		var started atomic.Int32
+		s := &kapi.Server{ReuseRecords: true, MemoryBudget: 2 * (4*bufferSize - 1)}
+		kapi.Handle(s, func(h *Header, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+			started.Add(1)
+			return kapi.Later(func(error) error { time.Sleep(time.Second); return AcknowledgeAll(h, req, resp) })
+		})
+		c := NewPipeClient(t, s)
+
+		c.Post(bytes.Repeat(RepeatableFrame(4<<10), 10))
+
+		if synctest.Wait(); started.Load() != 3+1 { // the last one does not overlap
+			t.Errorf("the server holds %d requests, want 4", started.Load())
+		}
+		c.ProduceCodes(10)
+	})
+}
+
+func TestReuseRecordsDisconnectsAStalledClient(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := &kapi.Server{ReuseRecords: true}
+		kapi.Handle(s, AcknowledgeAll)
+		c, frame := NewPipeClient(t, s), RequestFrameOf(SequencedRequest(0, 0, 1), 9)
+
+		c.Post(frame, frame[:len(frame)-1])
+
+		if time.Sleep(10*time.Minute + time.Second); !c.HasEnded() {
+			t.Error("the connection is still open")
 		}
 	})
 }
