@@ -1,7 +1,10 @@
 package client_test
 
 import (
+	"context"
+	"net"
 	"os"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -9,6 +12,7 @@ import (
 	"github.com/kgen-go/kgen/kapi"
 	. "github.com/kgen-go/kgen/kapi/internal/tests/kapitest"
 	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
 )
 
 func TestPatienceCoversOneSilenceAfterErrorCode(t *testing.T) {
@@ -62,4 +66,55 @@ func TestLostLoginIsRetriedAfterOneHasSucceeded(t *testing.T) {
 
 		l.wantValues(t, "a")
 	})
+}
+
+func TestPatienceOfAskCoversOneHangingDialAfterErrorCode(t *testing.T) {
+	offsets := kafka.NewListOffsetsRequest()
+	offsets.Topics = []kafka.ListOffsetsRequestTopic{{Name: "t", Partitions: make([]kafka.ListOffsetsRequestPartition, 1)}}
+
+	for name, req := range map[string]kwire.Message{
+		"split": offsets,
+		"whole": kafka.NewListPartitionReassignmentsRequest(),
+	} {
+		t.Run(name, func(t *testing.T) {
+			onHost(t, func(t *testing.T, h *host, l *fakeLeader) {
+				var hangs atomic.Bool
+				respond := func(key kafka.Key) error {
+					switch l.requests[key] {
+					case 1:
+						return kerror.RequestTimedOut.Err()
+					case 2:
+						hangs.Store(true)
+						h.hangUp()
+					}
+					return nil
+				}
+				onLeader(l, func(*kafka.ListOffsetsRequest, *kafka.ListOffsetsResponse) error {
+					return respond(kafka.KeyListOffsets)
+				})
+				onLeader(l, func(*kafka.ListPartitionReassignmentsRequest, *kafka.ListPartitionReassignmentsResponse) error {
+					return respond(kafka.KeyListPartitionReassignments)
+				})
+				onLeader(l, func(req *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
+					err := l.metadata(req, resp)
+					resp.ControllerId = resp.Brokers[0].NodeId
+					return err
+				})
+				config := h.config()
+				config.Dial = func(ctx context.Context, addr string) (net.Conn, error) {
+					if hangs.Swap(false) {
+						<-ctx.Done()
+						return nil, ctx.Err()
+					}
+					return h.dial(ctx, addr)
+				}
+				c := Must(config.Connect(t.Context()))
+				defer c.Close()
+
+				_, err := AskAny(t.Context(), c, req)
+
+				WantError(t, err, nil)
+			})
+		})
+	}
 }
