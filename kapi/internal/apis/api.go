@@ -39,8 +39,8 @@ type API struct {
 	// Versions.
 	LastTxnV1 int16 // if not 0, the highest version while transaction.version is below 2
 
-	// reads lists the fields of a request on which its route, retries or version depend, apart from
-	// those that the entries above name or imply; see requestFields.
+	// Reads lists the fields of a request on which its route, retries or version depend, apart from
+	// those that the entries above name or imply; see package binding.
 	Reads []versionedField
 }
 
@@ -61,6 +61,7 @@ func fieldsFrom(version int16, paths ...string) (fields []versionedField) {
 // private describes any API that is not in the table.
 var private API
 
+// ByKey returns one of Kafka's APIs. All other keys share a value that has no properties.
 func ByKey(key kafka.Key) *API {
 	if key < 0 || int(key) >= len(table) || table[key] == nil {
 		return &private
@@ -91,6 +92,7 @@ func BelongsTo(m kwire.Message, key kafka.Key) bool {
 // IsKafkas reports whether a is one of Kafka's APIs, rather than a private one.
 func (a *API) IsKafkas() bool { return a != &private }
 
+// PageLimitField names the field that limits the size of a page, in an API that is Paged.
 const PageLimitField = "ResponsePartitionLimit"
 
 // PrivateKey stands for an API that is not Kafka's, even if it reuses one of Kafka's keys.

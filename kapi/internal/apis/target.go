@@ -1,6 +1,6 @@
 package apis
 
-// An Target is the kind of broker that a request must be sent to. The public type of
+// A Target is the kind of broker that a request must be sent to. The public type of
 // the same name has the same values, and describes them.
 type Target uint8
 

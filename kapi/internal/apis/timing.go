@@ -49,6 +49,7 @@ func joinGroupWait(req reflect.Value) time.Duration {
 	return max(Milliseconds(rebalance), Milliseconds(session)) + slack
 }
 
+// Milliseconds returns the duration in a field, or 0 if that is missing or negative.
 func Milliseconds(v reflect.Value) time.Duration {
 	return time.Duration(max(0, byname.Int(v))) * time.Millisecond
 }

@@ -30,6 +30,7 @@ type boundRule struct {
 
 var bindings sync.Map // bindingKey -> *binding
 
+// Of returns the binding for the type of m.
 func Of(m kwire.Message) *Binding {
 	t, a := reflect.TypeOf(m), apis.Of(m)
 	if !a.IsKafkas() {

@@ -43,8 +43,10 @@ func (e Entry) Key() Key {
 	return Key{Name: e.element.key.Name, TopicID: e.element.key.TopicID, Number: e.number}
 }
 
-// Name and Number return parts of the key.
-func (e Entry) Name() string  { return e.element.key.Name }
+// Name is short for Key().Name.
+func (e Entry) Name() string { return e.element.key.Name }
+
+// Number is short for Key().Number.
 func (e Entry) Number() int32 { return e.number }
 
 // HasOnlyID reports whether e has a topic ID, but no name.

@@ -29,6 +29,7 @@ func (v Versions) atLeast(version int16, cause string) Versions {
 	return v
 }
 
+// AtMost narrows v to the versions up to the given one. cause completes "... needs version 3 or lower".
 func (v Versions) AtMost(version int16, cause string) Versions {
 	if version < v.Highest {
 		v.Highest, v.loweredBy = version, cause

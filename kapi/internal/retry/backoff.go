@@ -15,8 +15,8 @@ const (
 // The backoff doubles from minBackoff to maxBackoff.
 const minBackoff, maxBackoff = 50 * time.Millisecond, time.Second
 
-// A Backoff paces the retries of a request. Patience counts from the first failure, because
-// the first attempt alone can outlast it: in a queue, in a rebalance or dialing a dead host.
+// A Backoff paces the retries of a request. Patience leaves out the slowest attempt, because
+// one attempt alone can outlast it: in a queue, in a rebalance or dialing a dead host.
 type Backoff struct {
 	firstFailure time.Time     // zero until the first Next; Excuse moves it
 	slowest      time.Duration // of the attempts that were passed to Excuse
@@ -24,8 +24,7 @@ type Backoff struct {
 	brief        bool          // give up after briefPatience
 }
 
-// Excuse takes the duration of each failed attempt, and makes Patience leave out the slowest one instead of
-// the first. Otherwise one silent connection, which takes Timeout to notice, would end a call that has failed before.
+// Excuse takes the duration of each failed attempt, before Next is called for it.
 func (b *Backoff) Excuse(took time.Duration) {
 	if took > b.slowest && !b.firstFailure.IsZero() {
 		b.firstFailure = b.firstFailure.Add(took - b.slowest)

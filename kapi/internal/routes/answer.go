@@ -33,7 +33,7 @@ func (r *cachedRoute) recordAnswer(answer Route, now time.Time) Route {
 		r.keep(now)
 		return r.Route
 	case answer.Err != nil:
-		r.failed = true // not fail, which counts only failures at the route's address
+		r.failed = true // not r.fail, which counts only failures at the route's address
 	default:
 		*r = cachedRoute{Route: answer, refreshAt: now.Add(maxRouteAge)}
 	}

@@ -24,27 +24,6 @@ import (
 // AnyAddr stands for whichever broker is reachable.
 const AnyAddr = ""
 
-// AreDifferentTopics reports whether two topic IDs are known, and differ.
-func AreDifferentTopics(a, b kwire.UUID) bool {
-	return a != b && a != kwire.UUID{} && b != kwire.UUID{}
-}
-
-// AreDifferentClusters is like AreDifferentTopics for cluster IDs.
-func AreDifferentClusters(a, b string) bool { return a != b && a != "" && b != "" }
-
-// This file remembers where requests go. For example, after a lookup at broker a:9092 has
-// named b:9092 as the leader of partition 3 of the topic orders, the cache maps
-//
-//	Key{target: PartitionLeader, name: "orders", number: 3}
-//
-// to
-//
-//	route{addr: "b:9092", source: "a:9092", TopicID: ..., epoch: 7}
-//
-// The cache sends no requests. A call starts with getOrClaim. If that demands a lookup, the
-// call passes the answers to reconcile, or reports to postponeRefresh that it got none.
-// client_routestate.go defines the states of a route: fresh, old, suspect and failed.
-
 // A Route is the result of looking up a Key: an address or an error.
 type Route struct {
 	Addr string // where to send the request; may be AnyAddr
@@ -59,6 +38,7 @@ type Route struct {
 	Epoch     int32 // rises with each new leader; NoEpoch if it is unknown
 }
 
+// NoEpoch stands for an unknown leader epoch.
 const NoEpoch = -1
 
 // hasAddress reports whether r leads to a particular broker. A route to AnyAddr does not.
@@ -170,3 +150,11 @@ func (c *Cache) Fail(addr string) {
 		}
 	}
 }
+
+// AreDifferentTopics reports whether two topic IDs are known, and differ.
+func AreDifferentTopics(a, b kwire.UUID) bool {
+	return a != b && a != kwire.UUID{} && b != kwire.UUID{}
+}
+
+// AreDifferentClusters is like AreDifferentTopics for cluster IDs.
+func AreDifferentClusters(a, b string) bool { return a != b && a != "" && b != "" }

@@ -36,6 +36,7 @@ type Key struct {
 // Bootstrap names the broker at the first bootstrap address.
 var Bootstrap = Key{Target: apis.ParticularBroker, Name: "bootstrap"}
 
+// LeaderKey names the leader of a partition.
 func LeaderKey(topic string, partition int32) Key {
 	return Key{Target: apis.PartitionLeader, Name: topic, Number: partition}
 }
@@ -48,6 +49,7 @@ func LeaderKeyOf(partition itemlist.Entry) Key {
 	return Key{Target: apis.PartitionLeader, Name: partition.Name(), Number: partition.Number()}
 }
 
+// IsByTopicID reports whether k is for a partition whose topic has no name.
 func (k Key) IsByTopicID() bool { return k.TopicID != kwire.UUID{} }
 
 // fault.PartitionLabel identifies the partition of k in an error message.
@@ -58,6 +60,7 @@ func (k Key) Label() string {
 	return fault.PartitionLabel(k.Name, k.Number)
 }
 
+// BrokerKey names the broker with a node ID.
 func BrokerKey(node int32) Key { return Key{Target: apis.ParticularBroker, Number: node} }
 
 // ForRequest returns the key of a request that is sent whole.

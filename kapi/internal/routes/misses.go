@@ -10,7 +10,7 @@ import (
 // missRound is the time within which missed deadlines count as one burst.
 const missRound = 2500 * time.Millisecond
 
-// A Misses counts the consecutive calls that missed their deadlines at one broker, and
+// Misses counts the consecutive calls that missed their deadlines at one broker, and
 // decides which of them fail its routes.
 //
 // Not every miss does, or calls that have no time for both a lookup and a request would never

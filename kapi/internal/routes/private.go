@@ -9,7 +9,7 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// ForTarget is the router for t.
+// ForTarget returns the key of a request that package apis does not know, given its target.
 func ForTarget(t apis.Target, req kwire.Message) (key Key, err error) {
 	key.Target = t
 	switch t {
