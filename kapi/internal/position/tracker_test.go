@@ -32,6 +32,7 @@ type exchange struct {
 	records   []byte
 	watermark int64 // also the result of "end"
 	diverges  int64 // if not 0, where the leader's next epoch starts
+	emptied   bool  // that epoch starts at 0
 	err       error
 }
 
@@ -64,7 +65,7 @@ func (s *script) Fetch(_ context.Context, _ routes.Route, offset int64, lastEpoc
 	result := new(kafka.FetchResponsePartitionData)
 	result.SetDefaults()
 	result.Records, result.HighWatermark = e.records, e.watermark
-	if e.diverges != 0 {
+	if e.diverges != 0 || e.emptied {
 		result.DivergingEpoch = &kafka.FetchResponseEpochEndOffset{EndOffset: e.diverges}
 	}
 	return result, nil
@@ -127,6 +128,7 @@ func TestTracker(t *testing.T) {
 
 		"the log continues":            {hasRead, {1, 4, 10, []exchange{{request: check, records: next.records}}, nil}},
 		"the log was truncated":        {hasRead, {1, 4, 10, []exchange{{request: check, diverges: 9}}, lost}},
+		"the log was truncated to 0":   {hasRead, {1, 4, 10, []exchange{{request: check, emptied: true}}, lost}},
 		"the offset is out of range":   {hasRead, {1, 4, 10, []exchange{{request: check, err: lost}}, lost}},
 		"a bound in a truncated log":   {hasWaited, {1, 4, 10, []exchange{{request: check, diverges: 9}}, lost}},
 		"a bound that the log lacks":   {hasWaited, {1, 4, 10, []exchange{{request: check, diverges: 10}, next}, nil}},

@@ -56,3 +56,18 @@ func TestKeyOfAConfiguration(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyKnownIDsDiffer(t *testing.T) {
+	for _, test := range []struct {
+		a, b string
+		want bool
+	}{{"a", "b", true}, {"a", "a", false}, {"a", "", false}, {"", "b", false}, {"", "", false}} {
+		var a, b kwire.UUID
+		copy(a[:], test.a)
+		copy(b[:], test.b)
+
+		if AreDifferentTopics(a, b) != test.want || AreDifferentClusters(test.a, test.b) != test.want {
+			t.Errorf("%q and %q: want %v for both topics and clusters", test.a, test.b, test.want)
+		}
+	}
+}

@@ -22,14 +22,15 @@ import (
 
 // A fakeConn gives out consecutive producer IDs, and has one topic.
 type fakeConn struct {
-	producers Producers
-	nextID    int64
-	initCode  kerror.Code
-	inits     int
-	clusterID string
-	topicID   kwire.UUID
-	topicCode kerror.Code
-	broken    bool
+	producers   Producers
+	nextID      int64
+	initCode    kerror.Code
+	inits       int
+	clusterID   string
+	topicID     kwire.UUID
+	topicCode   kerror.Code
+	broken      bool
+	describeErr error
 }
 
 func (c *fakeConn) Addr() string          { return "a" }
@@ -43,6 +44,9 @@ func (c *fakeConn) InitProducerID(context.Context) (*kafka.InitProducerIdRespons
 }
 
 func (c *fakeConn) DescribeTopic(context.Context, string) (*kafka.MetadataResponse, error) {
+	if c.describeErr != nil {
+		return nil, c.describeErr
+	}
 	return &kafka.MetadataResponse{
 		ClusterId: kwire.StringOf(c.clusterID),
 		Topics:    []kafka.MetadataResponseTopic{{TopicId: c.topicID, ErrorCode: c.topicCode}},
@@ -70,6 +74,9 @@ func play(t *testing.T, script string) string {
 		"foreign":   {nextID: 40, clusterID: "other"},
 		"lagging":   {nextID: 50, clusterID: "c", topicCode: kerror.UnknownTopicOrPartition},
 		"old":       {nextID: 60, clusterID: "c"},
+		"failing":   {describeErr: io.EOF},
+		"mute":      {nextID: 70, describeErr: kwire.ErrUnsupportedVersion},
+		"anonymous": {nextID: 80},
 		"denying":   {initCode: kerror.ClusterAuthorizationFailed},
 		"loading":   {initCode: kerror.CoordinatorLoadInProgress},
 	}
@@ -157,6 +164,9 @@ func TestCall(t *testing.T) {
 		"a batch that was not sent":       {"number to:same send ok to:first send", "7/0/0 20/0/0 7/1/0"},
 		"an address of another cluster":   {"send to:foreign send send to:same send", "7/0/0 refused refused 7/0/0"},
 
+		"a cluster that shows no ID": {"send to:mute send", "7/0/0 refused"},
+		"a cluster that has no ID":   {"route:anonymous send to:failing send", "7/0/0 7/0/0"},
+
 		"a recreated topic":                  {"send route:recreated send", "7/0/0 7/1/0"},
 		"a recreated topic, by name":         {"v12 send route:recreated send", "7/0/0 7/0/0"},
 		"the same, on a broken connection":   {"v12 send break route:recreated to:recreated send", "7/0/0 refused"},
@@ -173,18 +183,20 @@ func TestCall(t *testing.T) {
 		"a duplicate of another's batch":  {"send duplicate", "7/0/0 error"},
 		"a duplicate of the call's batch": {"send send duplicate", "7/0/0 7/0/0 stored"},
 
-		"a fence":                           {"send ok send fail send ok send", "7/0/0 7/0/10 7/1/0 7/1/10"},
-		"a fence on another connection":     {"send fail to:same send", "7/0/0 7/1/0"},
-		"a fence is taken once":             {"send fail to:same send overlap send", "7/0/0 7/1/0 20/0/0"},
-		"no fence for an unsent batch":      {"number fail to:same send", "7/0/0 20/0/0"},
-		"an unsent fence stays":             {"send fail number fail to:same send", "7/0/0 7/1/0 7/2/0"},
-		"no fence in a recreated topic":     {"send fail to:recreated send ok to:first send", "7/0/0 30/0/0 7/1/0"},
-		"no fence without a topic ID":       {"route:old send fail to:old send", "7/0/0 60/0/0"},
-		"a fence outlasts a lagging broker": {"send fail to:lagging send fail to:same send", "7/0/0 refused 7/1/0"},
-		"a refused fence is dropped":        {"send fail send fenced send", "7/0/0 7/1/0 again 8/0/0"},
-		"a fence in an outdated epoch":      {"send fail send epoch send", "7/0/0 7/1/0 again 8/0/0"},
-		"a repeated batch keeps its fence":  {"send fail send send fenced", "7/0/0 7/1/0 7/1/0 error"},
-		"a series of its own is no fence":   {"send fenced", "7/0/0 error"},
+		"a fence":                            {"send ok send fail send ok send", "7/0/0 7/0/10 7/1/0 7/1/10"},
+		"a fence on another connection":      {"send fail to:same send", "7/0/0 7/1/0"},
+		"a fence is taken once":              {"send fail to:same send overlap send", "7/0/0 7/1/0 20/0/0"},
+		"no fence for an unsent batch":       {"number fail to:same send", "7/0/0 20/0/0"},
+		"an unsent fence stays":              {"send fail number fail to:same send", "7/0/0 7/1/0 7/2/0"},
+		"no fence in a recreated topic":      {"send fail to:recreated send ok to:first send", "7/0/0 30/0/0 7/1/0"},
+		"no fence without a topic ID":        {"route:old send fail to:old send", "7/0/0 60/0/0"},
+		"a fence outlasts a lagging broker":  {"send fail to:lagging send fail to:same send", "7/0/0 refused 7/1/0"},
+		"a fence outlasts a lost connection": {"send fail to:failing send fail to:same send", "7/0/0 refused 7/1/0"},
+		"no fence without Metadata":          {"send fail to:mute send", "7/0/0 70/0/0"},
+		"a refused fence is dropped":         {"send fail send fenced send", "7/0/0 7/1/0 again 8/0/0"},
+		"a fence in an outdated epoch":       {"send fail send epoch send", "7/0/0 7/1/0 again 8/0/0"},
+		"a repeated batch keeps its fence":   {"send fail send send fenced", "7/0/0 7/1/0 7/1/0 error"},
+		"a series of its own is no fence":    {"send fenced", "7/0/0 error"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if got := play(t, test.script); got != test.want {
