@@ -5,16 +5,20 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/kapi/internal/byname"
+	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
 )
 
 // Kafka refuses to create a topic whose name differs from an existing one only in dots and underscores, and names
-// the existing one. Brokers differ in their wording, so this file looks for the name itself.
+// the existing one. Brokers differ in their wording, so this file looks for the code and the name.
 
 // hideCollisions replaces such messages in the client's copy of a CreateTopics response, if they name a hidden topic.
 func (s Scope) hideCollisions(resp kwire.Message) {
 	byname.ForEach(byname.Body(resp), "Topics", func(topic reflect.Value) {
+		if kerror.Code(byname.Int(topic.FieldByName("ErrorCode"))) != kerror.InvalidTopicException {
+			return
+		}
 		name, message := byname.String(topic.FieldByName("Name")).Value, topic.FieldByName("ErrorMessage")
 		if s.hasHiddenTwin(byname.String(message).Value, s.Prefix+name) {
 			byname.Assign(message, reflect.ValueOf("the name collides with that of an existing topic"))

@@ -51,6 +51,24 @@ func TestCollisionNamesNoHiddenTopic(t *testing.T) {
 	}
 }
 
+func TestOtherFailureIsNoCollision(t *testing.T) {
+	const message = "Invalid value -2 for configuration retention.ms"
+	onlyItself := func(_ kreflect.Entity, name string) bool { return name == "retention_ms" }
+	call := newCall(Scope{Allow: onlyItself}, kafka.KeyCreateTopics, 7)
+	call.ToBroker(new(kafka.RequestHeader), new(kafka.CreateTopicsRequest))
+
+	resp, err := call.ToClient(&kafka.CreateTopicsResponse{Topics: []kafka.CreateTopicsResponseCreatableTopicResult{
+		{Name: "retention_ms", ErrorCode: kerror.InvalidConfig, ErrorMessage: kwire.StringOf(message)},
+	}})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	if got := resp.(*kafka.CreateTopicsResponse).Topics[0].ErrorMessage.Value; got != message {
+		t.Errorf("got %q, want %q", got, message)
+	}
+}
+
 func FuzzHiddenTwin(f *testing.F) {
 	f.Add("a.. collides with a__", "a..")
 	f.Add("...__", "..")
