@@ -7,7 +7,7 @@ import (
 	"github.com/kgen-go/kgen/kenum"
 )
 
-// The functions below are the values of api.repeatable. Each reports whether the change in a
+// The functions below are the values of API.Repeatable. Each reports whether the change in a
 // request is harmless to execute twice.
 
 func always(reflect.Value) bool { return true }

@@ -37,7 +37,7 @@ func (form *apiForm) unlistedNames(req kwire.Message) []string {
 	return names
 }
 
-// A apiForm describes the versions of an API that use different fields.
+// An apiForm describes the versions of an API that use different fields.
 type apiForm struct {
 	before            int16  // the first version with the current fields
 	replaced          string // the request field that a list has replaced, if any
