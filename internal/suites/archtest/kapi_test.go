@@ -9,19 +9,19 @@ import (
 
 // The layers of kapi, as names of packages below kapi/internal. CONTRIBUTING.md has the map.
 var (
-	kapiShared  = strings.Fields("apis auth binding byname errcodes fault itemlist lazy legacy needs produced rawbatch respond sasl")
+	kapiShared  = strings.Fields("apis auth binding byname errcodes fault itemlist lazy legacy needs produced rawbatch respond sasl sockets")
 	kapiClient  = strings.Fields("brokerlist dialrace gravest line pace pages position retry routes sequence split unnamed")
-	kapiServer  = strings.Fields("budget connstate order outframe overlap race repeats resend stall")
+	kapiServer  = strings.Fields("budget connstate framepool order outframe overlap race repeats resend stall")
 	kapiGateway = strings.Fields("addresses confine link members names offer ports")
 
 	// Only these may import package net, for connections or for its errors and addresses.
-	kapiNetwork = strings.Fields("brokerlist budget connstate fault link outframe ports")
+	kapiNetwork = strings.Fields("brokerlist budget connstate fault link outframe ports sockets")
 )
 
 // belowKapi is what kapi and its packages may import from the rest of the module.
 var belowKapi = []string{
 	"kwire", "kwire/codec", "kreflect", "kframe", "kerror", "kenum",
-	"gen/kafka", "internal/byaddress", "internal/kafkadata/...", "internal/text/printable",
+	"gen/kafka", "internal/byaddress", "internal/kafkadata/...", "internal/poison", "internal/text/printable",
 }
 
 // A package may import its own layer and the shared one. A gateway is a server, so it may import that layer too.
