@@ -4,11 +4,14 @@ import (
 	"bytes"
 	"hash/crc32"
 	"math/rand/v2"
+	"reflect"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/testing/messages"
 	"github.com/kgen-go/kgen/internal/testing/randomvalue"
 	"github.com/kgen-go/kgen/kreflect"
@@ -80,6 +83,18 @@ func TestClone(t *testing.T) {
 			t.Fatalf("v%d: the clone aliases the frame:\ngot  %x\nwant %x", version, got, wire)
 		}
 	})
+}
+
+// An empty string can still point into a larger one, and so keep it from being collected.
+func TestCloneKeepsNoInputAliveThroughEmptyString(t *testing.T) {
+	input := strings.Repeat("x", 100)
+	m := &kafka.HeartbeatRequest{GroupId: input[:0]}
+
+	c := kreflect.Clone(m)
+
+	if reflect.ValueOf(&c.GroupId).Elem().Pointer() == reflect.ValueOf(input).Pointer() {
+		t.Error("the clone points into the input")
+	}
 }
 
 // Equal must be true, and Diff empty, if and only if both messages encode to the
