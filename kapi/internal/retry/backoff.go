@@ -53,9 +53,14 @@ func (b *Backoff) Next(patience time.Duration) (wait time.Duration, ok bool) {
 	return b.delay - b.jitter(now), now.Sub(b.firstFailure)+b.delay <= patience
 }
 
-// jitter returns up to a fifth of the delay. Its only source of chance is the clock's nanoseconds, so a
-// test on a fake clock repeats.
+// jitter returns up to a fifth of the delay. On the fake clock of package synctest, the time is its only
+// source of chance, so that a simulation repeats. A real clock can be too coarse to tell calls apart.
 func (b *Backoff) jitter(now time.Time) time.Duration {
-	dice := rand.New(rand.NewPCG(uint64(now.UnixNano()), uint64(b.slowest)))
+	seed := uint64(now.UnixNano())
+	if isReal := now != now.Round(0); isReal { // only a real clock has a monotonic reading
+		seed = rand.Uint64()
+	}
+
+	dice := rand.New(rand.NewPCG(seed, uint64(b.slowest)))
 	return time.Duration(dice.Int64N(int64(b.delay / 5)))
 }

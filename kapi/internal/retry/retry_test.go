@@ -130,3 +130,30 @@ func TestLimitsOfImprove(t *testing.T) {
 		}
 	})
 }
+
+// On Windows, the clock stands still for up to 16 ms, so all calls on a lost connection fail at the same time.
+func TestCallsThatFailInOneTickGetDifferentJitter(t *testing.T) {
+	const calls = 100
+	now := time.Now()
+
+	jitters := map[time.Duration]bool{}
+	for range calls {
+		b := Backoff{delay: time.Second}
+		jitters[b.jitter(now)] = true
+	}
+
+	if len(jitters) < calls/2 {
+		t.Errorf("%d calls got %d different jitters", calls, len(jitters))
+	}
+}
+
+func TestJitterRepeatsOnAFakeClock(t *testing.T) {
+	var waits [2]time.Duration
+	for i := range waits {
+		synctest.Test(t, func(*testing.T) { waits[i], _ = new(Backoff).Next(0) })
+	}
+
+	if waits[0] != waits[1] {
+		t.Errorf("two runs waited %v", waits)
+	}
+}
