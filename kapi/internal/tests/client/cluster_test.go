@@ -235,3 +235,27 @@ func BenchmarkManyBrokers(b *testing.B) {
 		}
 	}
 }
+
+func TestZeroClusterFailsForLackOfAddresses(t *testing.T) {
+	for name, call := range map[string]func(*kapi.Cluster) error{
+		"Any": func(c *kapi.Cluster) error {
+			_, err := c.Any(t.Context())
+			return err
+		},
+		"Ask": func(c *kapi.Cluster) error {
+			_, err := kapi.Ask(t.Context(), c, kafka.NewMetadataRequest())
+			return err
+		},
+		"Produce": func(c *kapi.Cluster) error {
+			_, err := c.Produce(t.Context(), "t", 0, batchOfValues("a"))
+			return err
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := new(kapi.Cluster)
+			defer c.Close()
+
+			WantErrorText(t, call(c), "Config.Addrs is empty")
+		})
+	}
+}
