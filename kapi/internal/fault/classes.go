@@ -25,7 +25,7 @@ var (
 	ErrMisrouted = kerror.RebootstrapRequired.Err()
 )
 
-// These classify other errors; see mark.
+// These classify other errors; see Mark.
 var (
 	ErrDial        = errors.New("dial failed")
 	ErrUnreachable = errors.New("the broker for the request is unreachable")

@@ -1,4 +1,4 @@
-// Package lazy computes values on first use.
+// Package lazy computes values on first use. It touches only those values, and knows nothing of Kafka.
 package lazy
 
 import "sync"

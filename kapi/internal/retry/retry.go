@@ -1,5 +1,5 @@
-// Package retry decides whether and when Ask resends a request. It reads errors, messages and the clock.
-// Its caller sends and sleeps.
+// Package retry decides whether Ask resends a request, and when any call does. It reads errors, messages
+// and the clock. Its caller sends and sleeps.
 //
 // Ask retries in two phases. First it resends a request until it has an answer, which is a
 // response that is fit to return. Then it may try to improve on that answer. For an OffsetCommit:
