@@ -2,6 +2,8 @@ package server_test
 
 import (
 	"reflect"
+	"runtime"
+	"runtime/debug"
 	"slices"
 	"strconv"
 	"strings"
@@ -174,6 +176,8 @@ func TestBudgetCoversAnyElement(t *testing.T) {
 	if alloc.Race {
 		t.Skip("the race detector allocates, too")
 	}
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1)) // each processor has pools of its own
+
 	const elements = 1000
 	for key, versions := range kapi.Ours() {
 		for _, path := range listPaths(reflect.TypeOf(Must(kafka.NewRequest(key))).Elem()) {
@@ -186,20 +190,21 @@ func TestBudgetCoversAnyElement(t *testing.T) {
 				for _, result := range []error{nil, kerror.NotCoordinator.Err()} {
 					s := &kapi.Server{Log: func(error) {}}
 					HandleAny(s, req, func(*Header, kwire.Message, kwire.Message) error { return result })
-					s.Answer(frame) // fills the caches
 
-					measure := func() uint64 { return uint64(alloc.Bytes(func() { s.Answer(frame) }) / elements) }
-					cost := measure()
-					for try := 1; try < 3 && cost > budget.CostPerElement; try++ { // a collection can empty a pool
-						cost = min(cost, measure())
-					}
-					if cost > budget.CostPerElement {
+					if cost := warmBytes(func() { s.Answer(frame) }) / elements; cost > budget.CostPerElement {
 						t.Errorf("%v v%d with the result %v takes %d bytes for each of %v", key, version, result, cost, path)
 					}
 				}
 			}
 		}
 	}
+}
+
+// warmBytes returns what a second call of f allocates. A collection would empty the pools that the first has filled.
+func warmBytes(f func()) uint64 {
+	defer debug.SetGCPercent(debug.SetGCPercent(-1))
+	f()
+	return min(alloc.Bytes(f), alloc.Bytes(f)) // the runtime also allocates, now and then
 }
 
 // listPaths returns the names of the fields that lead to each list in a struct.
