@@ -1,7 +1,6 @@
 package codegen
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
 	"go/parser"
@@ -51,16 +50,33 @@ func (k Kept) checkNames(files []output.File) error {
 	return nil
 }
 
-// checkPackage returns an error if a stale codec has the old name of the package.
+// checkPackage returns an error if a stale codec has the old name of the package, or imports
+// another copy of the runtime, as it does if -standalone changes.
 func (k Kept) checkPackage(files []output.File) error {
 	i := slices.IndexFunc(files, func(f output.File) bool { return generationLine.Match(f.Content) })
 	if i < 0 {
 		return nil // there is no codec
 	}
-	name := packageOf(files[i])
+	name, runtime := packageOf(files[i]), runtimeOf(files[i])
 
 	isInOther := func(f output.File) bool { return hasCodec(f) && packageOf(f) != name }
-	return k.refuse(isInOther, "would not be in package "+name)
+	importsOther := func(f output.File) bool { return hasCodec(f) && runtimeOf(f) != runtime }
+	return cmp.Or(
+		k.refuse(isInOther, "would not be in package "+name),
+		k.refuse(importsOther, "would not import "+runtime),
+	)
+}
+
+// codecImport matches the import of package codec, and captures the path of its kwire.
+var codecImport = regexp.MustCompile(`"([^"\s]+/kwire)/codec"`)
+
+// runtimeOf returns the import path of the kwire that the codec in f uses, or "" if f has no codec.
+func runtimeOf(f output.File) string {
+	match := codecImport.FindSubmatch(f.Content)
+	if match == nil {
+		return ""
+	}
+	return string(match[1])
 }
 
 // packageOf returns the name in the package clause of f, or "" if it has none.
@@ -87,7 +103,7 @@ func (k Kept) checkGeneration() error {
 	return k.refuse(hasCodec, "would not compile with this version of kgen")
 }
 
-func hasCodec(f output.File) bool { return bytes.Contains(f.Content, []byte(`/kwire/codec"`)) }
+func hasCodec(f output.File) bool { return runtimeOf(f) != "" }
 
 func isUnsupportedRegistry(f output.File) bool {
 	match := generationLine.FindSubmatch(f.Content)

@@ -19,6 +19,10 @@ func TestKeptFilesMustCompile(t *testing.T) {
 		return file("registry.go", pkg, fmt.Sprint("const _ = codec.Generation", generation))
 	}
 	note := file("note.go", "wire", "type Note struct{}")
+	standaloneNote := output.File{
+		Name:    "note.go",
+		Content: []byte("package wire\n\nimport \"example.com/app/internal/kgen/kwire/codec\"\n"),
+	}
 	names := output.File{Name: "names.go", Content: []byte("package wire\n")}
 
 	for name, test := range map[string]struct {
@@ -37,6 +41,11 @@ func TestKeptFilesMustCompile(t *testing.T) {
 			old:  []output.File{registry("wire", oldestGeneration), note},
 			pkg:  "other",
 			want: "would keep note.go, which would not be in package other",
+		},
+		"other_runtime": {
+			old:  []output.File{registry("wire", oldestGeneration), standaloneNote},
+			pkg:  "wire",
+			want: "would keep note.go, which would not import github.com/kgen-go/kgen/kwire;",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
