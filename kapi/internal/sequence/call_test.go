@@ -62,6 +62,7 @@ func (c *fakeConn) DescribeTopic(context.Context, string) (*kafka.MetadataRespon
 //	overlap  the next call starts while this one goes on
 //	break    the connection breaks
 //	v12      later requests have topic names instead of IDs
+//	v13      later requests have topic IDs again
 //	to:X     later attempts use another connection; see conns
 //	route:X  later routes have the IDs of that connection
 //
@@ -126,6 +127,8 @@ func play(t *testing.T, script string) string {
 			conn.broken = true
 		case "v12":
 			version = 12
+		case "v13":
+			version = 13
 		case "to":
 			conn = conns[name]
 		case "route":
@@ -170,6 +173,7 @@ func TestCall(t *testing.T) {
 		"a recreated topic":                  {"send route:recreated send", "7/0/0 7/1/0"},
 		"a recreated topic, by name":         {"v12 send route:recreated send", "7/0/0 7/0/0"},
 		"the same, on a broken connection":   {"v12 send break route:recreated to:recreated send", "7/0/0 refused"},
+		"one send by name keeps the numbers": {"v12 send v13 send route:recreated send", "7/0/0 7/0/0 7/0/0"},
 		"a route to another cluster":         {"send break route:foreign to:same send", "7/0/0 refused"},
 		"the same, before the batch is sent": {"number break route:foreign to:foreign send", "7/0/0 40/0/0"},
 

@@ -8,6 +8,7 @@ import (
 	"log"
 	"math/rand/v2"
 	"net"
+	"os"
 	"strconv"
 	"strings"
 	"sync"
@@ -161,6 +162,25 @@ func TestThrottleDoesNotTimeOutPipelinedRequest(t *testing.T) {
 
 		wantAtMost(t, "failed calls", burst(3, time.Hour, c, callProduce), 0)
 		wantAtMost(t, "dials", sim.count(keyDial), 1)
+	})
+}
+
+func TestPipelinedRequestDoesNotExtendTheTimeoutAheadOfIt(t *testing.T) {
+	simulate(t, 1, func(t *testing.T, sim *simulation) {
+		c := sim.connectDistant(1)
+		c.Timeout, c.Patience = 5*time.Second, -1
+		mustCall(t, c, callDeleteTopic)
+		sim.respondAfter(kafka.KeyDeleteTopics, time.Minute)
+		behind := make(chan error, 1)
+		time.AfterFunc(transit/2, func() { behind <- within(time.Hour, c, callDeleteTopic) })
+
+		took := timed(func() { WantError(t, within(time.Hour, c, callDeleteTopic), os.ErrDeadlineExceeded) })
+
+		if took != c.Timeout {
+			t.Errorf("the first call failed after %v, want %v", took, c.Timeout)
+		}
+		WantError(t, <-behind, os.ErrDeadlineExceeded)
+		wantAtMost(t, "dials", sim.count(keyDial), 1) // so they have shared a connection
 	})
 }
 

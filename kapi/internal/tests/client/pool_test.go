@@ -406,3 +406,15 @@ func TestBrokenConnClosesIdleConnsToSameBroker(t *testing.T) {
 		t.Errorf("after it hung up, %d connections to the coordinator are open, want 0", open)
 	}
 }
+
+// The holder of a connection from Broker may use it at any time, so it is never idle.
+func TestBrokenConnSparesSharedConnToSameBroker(t *testing.T) {
+	n := newNetwork()
+	on(n, func(int32, *kafka.OffsetDeleteRequest, *kafka.OffsetDeleteResponse) error { return ErrHangUp })
+	c := n.connect(t, 0)
+	shared := Must(c.Broker(t.Context(), n.coordinator("g0")))
+
+	WantError(t, ErrOf(kapi.Ask(t.Context(), c, &kafka.OffsetDeleteRequest{GroupId: "g0"})), io.EOF)
+
+	WantError(t, ErrOf(kapi.Call(shared, kafka.NewMetadataRequest())), nil)
+}

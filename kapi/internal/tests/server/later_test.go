@@ -183,6 +183,37 @@ func TestDisconnectCancelsLaterUnlessAcksIs0(t *testing.T) {
 	}
 }
 
+// A producer with Acks 0 never resends, so its records would be lost if finish discarded them.
+func TestLaterKeepsAcks0BehindAnAbandonedRequest(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var stored []int32
+		s := new(kapi.Server)
+		kapi.HandleContext(s, func(ctx context.Context, _ *Header, _ *kafka.HeartbeatRequest, _ *kafka.HeartbeatResponse) error {
+			<-ctx.Done()
+			return ctx.Err()
+		})
+		handleLater(s, func(_ context.Context, sequence int32, earlier error) error {
+			if earlier == nil {
+				stored = append(stored, sequence)
+			}
+			return earlier
+		})
+		c := NewPipeClient(t, s)
+		c.Post(RequestFrameOf(kafka.NewHeartbeatRequest(), 0))
+		for sequence := range int32(2) {
+			c.Post(RequestFrameOf(SequencedRequest(0, sequence, 1), 9))
+		}
+		synctest.Wait()
+
+		c.Close()
+		<-c.Ended
+
+		if want := []int32{0, 1}; !slices.Equal(stored, want) {
+			t.Errorf("stored %v, want %v", stored, want)
+		}
+	})
+}
+
 func TestDisconnectCancelsLaterWhileTheNextRequestWaits(t *testing.T) {
 	for name, test := range map[string]struct {
 		idleTimeout time.Duration
