@@ -26,7 +26,7 @@ func (call *serverCall) borrowFrame(size int) (err error) {
 	if size > c.reader.Buffered() {
 		c.state.StartRead()
 	}
-	if call.buffer, err = framepool.Read(c.reader, size); err == nil {
+	if call.buffer, err = c.frames.Read(c.reader, size); err == nil {
 		call.frame = call.buffer.Frame()
 	}
 	return err

@@ -21,7 +21,8 @@ const (
 	maxSize = 2 << 20
 
 	// maxUnproven is the memory that a client gets for announcing a size. For a larger frame, it
-	// must first send a sixteenth, as with kwire.ReadFrame.
+	// must first send a sixteenth, as with kwire.ReadFrame. Its previous frame counts for that, which
+	// saves a busy producer a read and a copy.
 	maxUnproven = 64 << 10
 )
 
@@ -62,11 +63,16 @@ func get(size int) *Buffer {
 	return b
 }
 
+// A Reader reads the frames of one connection, one at a time. The zero value is ready to use.
+type Reader struct {
+	lastSize int // of the previous frame
+}
+
 // Read reads a frame of at most 2 MiB, whose size prefix has been consumed.
-func Read(r io.Reader, size int) (*Buffer, error) {
+func (r *Reader) Read(conn io.Reader, size int) (*Buffer, error) {
 	var start []byte
-	if size > maxUnproven {
-		proof, err := fill(r, nil, min(size/16, maxUnproven))
+	if proofSize := min(size/16, maxUnproven); size > maxUnproven && r.lastSize < proofSize {
+		proof, err := fill(conn, nil, proofSize)
 		if err != nil {
 			return nil, fmt.Errorf("frame of size %d: %w", size, err)
 		}
@@ -74,10 +80,11 @@ func Read(r io.Reader, size int) (*Buffer, error) {
 		start = proof.data
 	}
 
-	b, err := fill(r, start, size)
+	b, err := fill(conn, start, size)
 	if err != nil {
 		return nil, fmt.Errorf("frame of size %d: %w", size, err)
 	}
+	r.lastSize = size
 	return b, nil
 }
 

@@ -41,7 +41,7 @@ func TestReadReturnsExactlyTheFrame(t *testing.T) {
 		input := numbered(size + 1)
 		r := bytes.NewReader(input)
 
-		b, err := Read(r, size)
+		b, err := new(Reader).Read(r, size)
 
 		if err != nil {
 			t.Fatal(err)
@@ -67,17 +67,27 @@ func (s *spy) Read(p []byte) (int, error) {
 func TestStalledClientHoldsLittleMemory(t *testing.T) {
 	const size = 1 << 20
 	for name, test := range map[string]struct {
+		earlier     []int // the sizes of whole frames
 		sent        int
 		getsTheRest bool
 	}{
-		"nothing":            {0, false},
-		"almost_a_sixteenth": {size/16 - 1, false},
-		"a_sixteenth":        {size / 16, true},
+		"nothing":                   {},
+		"almost_a_sixteenth":        {sent: size/16 - 1},
+		"a_sixteenth":               {sent: size / 16, getsTheRest: true},
+		"almost_a_sixteenth_before": {earlier: []int{size/16 - 1}},
+		"a_sixteenth_before":        {earlier: []int{size / 16}, getsTheRest: true},
+		"a_small_frame_since":       {earlier: []int{size, 100}},
 	} {
 		t.Run(name, func(t *testing.T) {
+			var frames Reader
+			for _, size := range test.earlier {
+				if _, err := frames.Read(bytes.NewReader(make([]byte, size)), size); err != nil {
+					t.Fatal(err)
+				}
+			}
 			r := &spy{Reader: bytes.NewReader(make([]byte, test.sent))}
 
-			_, err := Read(r, size)
+			_, err := frames.Read(r, size)
 
 			if !errors.Is(err, io.ErrUnexpectedEOF) || r.largest > maxUnproven != test.getsTheRest {
 				t.Errorf("Read() = %v, with a buffer of %d bytes", err, r.largest)
