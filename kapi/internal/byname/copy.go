@@ -14,6 +14,11 @@ func NewLike(m kwire.Message) kwire.Message {
 	return created
 }
 
+// NilLike returns a nil pointer of the same type as m. It is the cheapest argument for NewLike.
+func NilLike(m kwire.Message) kwire.Message {
+	return reflect.Zero(reflect.TypeOf(m)).Interface().(kwire.Message)
+}
+
 // ShallowCopy returns a copy of m whose fields can be set without affecting m.
 func ShallowCopy(m kwire.Message) kwire.Message {
 	return CopyStruct(reflect.ValueOf(m)).Interface().(kwire.Message)
