@@ -26,10 +26,10 @@ type Conn interface{ SetDeadline(time.Time) error }
 // It is started and stopped for each request, so it leaves its runtime timer running, and checks the
 // deadline when that fires.
 type Timer struct {
-	conn    Conn
 	created time.Time
 
 	mu        sync.Mutex
+	conn      Conn        // nil once released
 	deadline  time.Time   // zero if stopped
 	isExcused func() bool // or nil
 	timer     *time.Timer
@@ -69,11 +69,11 @@ func (t *Timer) Stop() {
 	t.deadline = time.Time{}
 }
 
-// Release stops t for good, so that the runtime does not keep the connection.
+// Release stops t for good. It lets go of the connection, because the runtime can keep a stopped timer for long.
 func (t *Timer) Release() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.deadline = time.Time{}
+	t.conn, t.isExcused = nil, nil
 	if t.timer != nil {
 		t.timer.Stop()
 	}
@@ -85,7 +85,7 @@ func (t *Timer) fire() {
 
 	t.firesAt = t.deadline
 	switch left := time.Until(t.deadline); {
-	case t.deadline.IsZero():
+	case t.deadline.IsZero() || t.conn == nil:
 	case left > 0:
 		t.timer.Reset(left)
 	case t.isExcused != nil && t.isExcused():

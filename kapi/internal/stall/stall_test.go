@@ -1,10 +1,12 @@
 package stall
 
 import (
+	"runtime"
 	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
+	"weak"
 
 	"github.com/google/go-cmp/cmp"
 )
@@ -86,4 +88,20 @@ func TestTimerInterruptsOnlyAtItsLatestLimit(t *testing.T) {
 			})
 		})
 	}
+}
+
+// The runtime can keep a stopped timer until it would have fired.
+func TestReleasedTimerDoesNotKeepItsConnection(t *testing.T) {
+	conn := new(recorder)
+	isKept := weak.Make(conn)
+	timer := New(conn)
+	timer.StartUnless(time.Hour, func() bool { return conn.started.IsZero() })
+
+	timer.Release()
+	runtime.GC()
+
+	if isKept.Value() != nil {
+		t.Error("the connection is still reachable")
+	}
+	runtime.KeepAlive(timer)
 }
