@@ -90,6 +90,15 @@ func TestFinishOfProduce(t *testing.T) {
 			},
 			want: "a/0=5 a/1=5 b/0=CORRUPT_MESSAGE",
 		},
+		"appends_behind_a_removed_topic": {
+			handle: func(resp *kafka.ProduceResponse) {
+				acknowledgeAll(resp)
+				kwire.Add(&resp.Responses[1].PartitionResponses).ErrorCode = kerror.CorruptMessage
+				resp.Responses = resp.Responses[1:]
+			},
+			want:      "b/0=CORRUPT_MESSAGE a/0=UNKNOWN_SERVER_ERROR a/1=UNKNOWN_SERVER_ERROR",
+			isMistake: true,
+		},
 		"appends_a_topic": {
 			handle: func(resp *kafka.ProduceResponse) {
 				acknowledgeAll(resp)

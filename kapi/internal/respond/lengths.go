@@ -1,6 +1,7 @@
 package respond
 
 import (
+	"math"
 	"reflect"
 
 	"github.com/kgen-go/kgen/internal/byaddress"
@@ -82,13 +83,13 @@ func (l *lengths) addAll(results byaddress.Rows, inner []innerList) {
 	}
 }
 
-// outgrow reports whether a list in resp is longer than the one that was prefilled at its position, unless that was empty.
+// outgrow reports whether a list in resp may be longer than it was prefilled, unless it was empty.
 func (lists resultLists) outgrow(resp kwire.Message, prefilled *lengths) bool {
-	c := comparison{prefilled: prefilled}
+	c := comparison{prefilled: prefilled, shortestBefore: math.MaxInt}
 	for i := range lists {
-		c.compare(lists[i].list.In(resp), lists[i].inner)
+		c.compare(lists[i].list.In(resp), lists[i].inner, false)
 	}
-	return c.hasGrown
+	return c.hasGrown || c.longestNow > c.shortestBefore
 }
 
 // A comparison visits the lists in the order in which their lengths were noted.
@@ -96,20 +97,31 @@ type comparison struct {
 	prefilled *lengths
 	next      int
 	hasGrown  bool
+
+	// If a handler removes a topic, the others may move, so a position no longer tells which
+	// list of partitions is which. These are the extremes of all lists that may have moved.
+	shortestBefore, longestNow int
 }
 
-func (c *comparison) compare(results byaddress.Rows, inner []innerList) {
+func (c *comparison) compare(results byaddress.Rows, inner []innerList, mayHaveMoved bool) {
 	prefilled := c.prefilled.at(c.next)
 	c.next++
 	c.hasGrown = c.hasGrown || prefilled > 0 && results.Len() > prefilled
+	if mayHaveMoved {
+		c.longestNow = max(c.longestNow, results.Len())
+		if prefilled > 0 {
+			c.shortestBefore = min(c.shortestBefore, prefilled)
+		}
+	}
 
+	hasShrunk := results.Len() < prefilled
 	for i := 0; len(inner) > 0 && i < prefilled; i++ {
 		for j := range inner {
 			var inside byaddress.Rows // stays empty if the handler has removed the result
 			if i < results.Len() {
 				inside = inner[j].list.In(results.At(i))
 			}
-			c.compare(inside, inner[j].inner)
+			c.compare(inside, inner[j].inner, mayHaveMoved || hasShrunk)
 		}
 	}
 }
