@@ -1,6 +1,8 @@
 package produced
 
 import (
+	"fmt"
+
 	"github.com/kgen-go/kgen/kapi/internal/itemlist"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
@@ -108,5 +110,23 @@ func EachOffset(resp kwire.Message, f func(offset *int64)) {
 }
 
 // Check returns an error if m belongs to Produce, and one of the fields that this package needs has a foreign type.
-// The other functions take such a field for missing.
-func Check(m kwire.Message) error { return layoutOf(m).Misfit }
+// The other functions take such a field for missing. It also fails if they would confuse the partitions of m.
+func Check(m kwire.Message) error {
+	l, info := layoutOf(m), m.Info()
+	if l.Misfit != nil || l.Partitions == nil {
+		return l.Misfit
+	}
+
+	var missing string
+	switch {
+	case !l.index.Exists():
+		missing = "Index"
+	case !l.name.Exists() && info.Lowest < ByIDFrom:
+		missing = "Name"
+	case !l.topicID.Exists() && info.Highest >= ByIDFrom:
+		missing = "TopicId"
+	default:
+		return nil
+	}
+	return fmt.Errorf("%s lacks Kafka's field %s", info.Name, missing)
+}

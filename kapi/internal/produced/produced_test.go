@@ -77,3 +77,51 @@ func TestOnlyAcks0ExpectsNoResponse(t *testing.T) {
 		})
 	}
 }
+
+// Otherwise a server would take equal batches for two partitions for a batch and its resend.
+func TestPartitionsThatCannotBeToldApartAreRefused(t *testing.T) {
+	type partitions = []kafka.ProduceRequestPartitionProduceData
+	type withoutIndex struct {
+		kafka.ProduceRequest
+		TopicData []struct {
+			Name          string
+			TopicId       kwire.UUID
+			PartitionData []struct{ Records []byte }
+		}
+	}
+	type withoutName struct {
+		kafka.ProduceRequest
+		TopicData []struct {
+			TopicId       kwire.UUID
+			PartitionData partitions
+		}
+	}
+	type withoutID struct {
+		kafka.ProduceRequest
+		TopicData []struct {
+			Name          string
+			PartitionData partitions
+		}
+	}
+	type withOtherLists struct {
+		kafka.ProduceRequest
+		TopicData []struct{ Partitions partitions }
+	}
+
+	for name, test := range map[string]struct {
+		req  kwire.Message
+		want string
+	}{
+		"index":           {new(withoutIndex), "ProduceRequest lacks Kafka's field Index"},
+		"name":            {new(withoutName), "ProduceRequest lacks Kafka's field Name"},
+		"ID":              {new(withoutID), "ProduceRequest lacks Kafka's field TopicId"},
+		"before_IDs":      {new(history.ProduceRequest), "<nil>"},
+		"without_batches": {new(withOtherLists), "<nil>"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if got := fmt.Sprint(Check(test.req)); got != test.want {
+				t.Errorf("Check() = %s, want %s", got, test.want)
+			}
+		})
+	}
+}
