@@ -13,7 +13,10 @@ import (
 // follow visits each record from the offset next, including future ones, until an error occurs.
 func follow(ctx context.Context, cluster *kapi.Cluster, next int64, visit func(records.Record)) error {
 	reader := cluster.Reader("orders", 0) // outside the loop, because it remembers which log it has read
-	fetch := func(offset int64) ([]byte, error) { return reader.Fetch(ctx, offset) }
+	fetch := func(offset int64) ([]byte, error) {
+		next = offset // moves past transaction markers too
+		return reader.Fetch(ctx, offset)
+	}
 	for ; ; time.Sleep(time.Second) {
 		for record, err := range records.Scan(next, fetch) {
 			if err != nil {

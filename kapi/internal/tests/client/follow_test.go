@@ -11,7 +11,7 @@ import (
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
-// A follower polls partition t-0 as docs/libraries/client.md says. It continues after the last record,
+// A follower polls partition t-0 as docs/libraries/client.md says. It continues where its Scan has stopped,
 // and starts over with a new reader after OFFSET_OUT_OF_RANGE.
 type follower struct {
 	page    int  // the most records that it takes from one Scan, or 0
@@ -47,8 +47,12 @@ func (f *follower) scan(t *testing.T, c *kapi.Cluster) (err error) {
 		}
 	}
 
+	fetch := func(offset int64) ([]byte, error) {
+		f.next = offset
+		return f.reader.Fetch(t.Context(), offset)
+	}
 	taken := 0
-	for rec, err := range records.Scan(f.next, func(offset int64) ([]byte, error) { return f.reader.Fetch(t.Context(), offset) }) {
+	for rec, err := range records.Scan(f.next, fetch) {
 		if err != nil {
 			return err
 		}
@@ -67,18 +71,33 @@ func (f *follower) want(t *testing.T, want string) {
 	}
 }
 
-// After the last record comes a marker, so the follower continues before the end of what it has fetched.
+func TestFollowerOfTransactionsSurvivesDeletedMarker(t *testing.T) {
+	l := newFakeLeader()
+	c, f := l.connect(t, 0), follower{}
+	l.commit("a")
+	f.poll(t, c)
+
+	l.update(func() { l.start = l.end() })
+	l.commit("b")
+	f.poll(t, c)
+
+	f.want(t, "a b")
+}
+
+// After each record comes a marker.
 func TestFollowerOfTransactionsNoticesRecreatedTopic(t *testing.T) {
 	for name, test := range map[string]struct {
 		start int64
+		page  int
 		want  string
 	}{
-		"from the start":       {0, "a b ! x y z"},
-		"from a stored offset": {3, "! x y z"},
+		"from the start":       {0, 0, "a b ! x y z"},
+		"in pages":             {0, 1, "a b ! x y z"},
+		"from a stored offset": {3, 0, "! x y z"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := newFakeLeader()
-			c, f := l.connect(t, 0), follower{next: test.start}
+			c, f := l.connect(t, 0), follower{next: test.start, page: test.page}
 			l.commit("a b")
 			f.poll(t, c)
 
