@@ -1,0 +1,155 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
+	"github.com/kgen-go/kgen/kwire/records"
+)
+
+// errRetry marks a failed request, which says nothing about the log. Any other error is final.
+var errRetry = errors.New("will try again")
+
+// A follower copies a partition to a journal, for as long as the log continues what is in the journal.
+type follower struct {
+	cluster   *kapi.Cluster
+	topic     string
+	partition int32
+	reader    *kapi.Reader // notices if the log that it has read is replaced
+	out       *journal
+	offset    int64 // to fetch next; below out.next while the follower compares the log with the journal
+}
+
+// newFollower returns a follower that first reads the last copied record again, because a new Reader
+// knows nothing of the earlier log.
+func newFollower(cluster *kapi.Cluster, topic string, partition int32, out *journal) *follower {
+	offset := out.first
+	if out.last != nil {
+		offset = out.last.Offset
+	}
+	return &follower{
+		cluster:   cluster,
+		topic:     topic,
+		partition: partition,
+		reader:    cluster.Reader(topic, partition),
+		out:       out,
+		offset:    offset,
+	}
+}
+
+// catchUp copies records until it reaches the end of the partition.
+func (f *follower) catchUp(ctx context.Context) error {
+	if f.out.topicID == nil {
+		if err := f.begin(ctx); err != nil {
+			return err
+		}
+	}
+
+	for {
+		data, fetchErr := f.reader.Fetch(ctx, f.offset)
+
+		// A Reader accepts a recreated topic in its first fetch, and at offset 0. The check follows
+		// the fetch, so that the topic cannot change between them unnoticed.
+		id, err := f.topicID(ctx)
+		switch {
+		case err != nil:
+			return err
+		case id != *f.out.topicID:
+			return fmt.Errorf("%s was recreated: its ID was %v and is now %v", f.topic, *f.out.topicID, id)
+		case errors.Is(fetchErr, kerror.OffsetOutOfRange.Err()):
+			err = f.skipDeleted(ctx, fetchErr)
+		case fetchErr != nil:
+			return fmt.Errorf("%w: %w", errRetry, fetchErr)
+		case len(data) > 0:
+			err = f.store(data)
+		case f.offset < f.out.next:
+			return fmt.Errorf("the log was truncated: it ends at offset %d, but the copy at %d", f.offset, f.out.next)
+		default:
+			return nil
+		}
+		if err != nil {
+			return err
+		}
+	}
+}
+
+// begin writes the first line of the journal.
+func (f *follower) begin(ctx context.Context) error {
+	id, err := f.topicID(ctx)
+	if err != nil {
+		return err
+	}
+	if f.offset, _, err = f.cluster.Offsets(ctx, f.topic, f.partition); err != nil {
+		return fmt.Errorf("%w: %w", errRetry, err)
+	}
+	return f.out.append(line{TopicID: &id, Next: f.offset})
+}
+
+func (f *follower) topicID(ctx context.Context) (kwire.UUID, error) {
+	resp, err := f.cluster.Metadata(ctx, f.topic)
+	if err != nil {
+		return kwire.UUID{}, fmt.Errorf("%w: %w", errRetry, err)
+	}
+	if len(resp.Topics) != 1 {
+		return kwire.UUID{}, fmt.Errorf("asked for one topic, but the broker describes %d", len(resp.Topics))
+	}
+	if err := resp.Topics[0].ErrorCode.Err(); err != nil {
+		return kwire.UUID{}, fmt.Errorf("%w: %s: %w", errRetry, f.topic, err)
+	}
+	return resp.Topics[0].TopicId, nil
+}
+
+// skipDeleted handles OFFSET_OUT_OF_RANGE, which is harmless only if copied records have been deleted.
+func (f *follower) skipDeleted(ctx context.Context, cause error) error {
+	start, _, err := f.cluster.Offsets(ctx, f.topic, f.partition)
+	switch {
+	case err != nil:
+		return fmt.Errorf("%w: %w", errRetry, err)
+	case start > f.out.next:
+		return fmt.Errorf("offsets %d to %d were deleted before they were copied", f.out.next, start-1)
+	case start <= f.offset:
+		return fmt.Errorf("the log was truncated: %w", cause)
+	}
+	f.offset = start
+	return nil
+}
+
+// store appends the new records in data to the journal, and compares the others with it.
+func (f *follower) store(data []byte) error {
+	// Without the markers, one that has replaced the last record would look like compaction.
+	batches := records.NewReader(data, &records.Options{StartOffset: f.offset, ControlRecords: true})
+	var lines []line
+	next := f.out.next
+	for record, err := range batches.Records() {
+		switch isNew := record.Offset >= f.out.next; {
+		case err != nil:
+			return err
+		case !isNew && !f.agrees(record):
+			return fmt.Errorf("the log was truncated: offset %d now has another record", record.Offset)
+		case isNew && !record.Attributes.IsControl():
+			next = record.Offset + 1
+			lines = append(lines, line{Record: &record, Next: next})
+		}
+	}
+
+	// Move past markers too, or their deletion would look like a gap.
+	f.offset = batches.NextOffset()
+	if f.offset > next {
+		lines = append(lines, line{Next: f.offset})
+	}
+	return f.out.append(lines...)
+}
+
+// agrees reports whether a record that is read again is the last copied one, or a marker after it.
+func (f *follower) agrees(record records.Record) bool {
+	last := f.out.last
+	if last == nil || record.Offset != last.Offset {
+		return record.Attributes.IsControl()
+	}
+	return record.Timestamp == last.Timestamp && bytes.Equal(record.Key, last.Key) && bytes.Equal(record.Value, last.Value)
+}
