@@ -118,6 +118,21 @@ func TestResultsOfARequest(t *testing.T) {
 			})
 		}
 	}
+	type results = []kafka.ProduceResponsePartitionProduceResponse
+	edited := func(batches string, edit func(results) results) func(*rig) {
+		return func(r *rig) {
+			c := r.start(batches)
+			c.resp.(*kafka.ProduceResponse).Responses[0].PartitionResponses = edit(c.results())
+			r.finish(c)
+		}
+	}
+	withheld := func(offset int64, code kerror.Code) func(*rig) {
+		return func(r *rig) {
+			r.isWithheld = true
+			edited("0:0", func(rs results) results { rs[0].BaseOffset, rs[0].ErrorCode = offset, code; return rs })(r)
+			r.isWithheld = false
+		}
+	}
 	issuedTwice := func(req kafka.InitProducerIdRequest, code kerror.Code) func(*rig) {
 		return func(r *rig) {
 			r.serve("0:0")
@@ -137,18 +152,24 @@ func TestResultsOfARequest(t *testing.T) {
 		"behind_a_lost_result":   {func(r *rig) { c := r.start("0:0"); c.resp = kafka.NewProduceResponse(); r.finish(c) }, "0:1", "0:" + refused},
 		"behind_a_failed_Acks_0": {func(r *rig) { r.isAcks0 = true; r.serveWith(failure, "0:0") }, "0:1", "0:" + refused},
 		"behind_mixed_results":   {func(r *rig) { c := r.start("0:0 0:-1"); c.results()[1].ErrorCode = failure; r.finish(c) }, "0:1", "0:" + refused},
+		"behind_two_failures":    {func(r *rig) { r.start("0:0 1:0").Finish() }, "0:1 1:1", "0:" + refused + " 1:" + refused},
+		"behind_a_first_failure": {edited("0:0 0:-1", func(rs results) results { rs[0].ErrorCode = failure; return rs }), "0:1", "0:" + refused},
 		"without_numbers":        {func(r *rig) { r.serveWith(failure, "0:0") }, "0:-1", "0:100@100"},
 
-		"resent":                 {func(r *rig) { r.serve("0:0 1:0") }, "1:0", "1:101@101"},
-		"resent_among_others":    {func(r *rig) { r.serve("1:0") }, "0:0 1:0 2:0", "0:101@101 1:100@100 2:102@102"},
-		"resent_with_company":    {func(r *rig) { r.serve("0:0") }, "0:0 0:-1", "0:101@101 0:102@102"},
-		"resent_from_company":    {func(r *rig) { r.serve("0:0 0:-1") }, "0:0", "0:102@102"},
-		"resent_after_a_failure": {func(r *rig) { r.serveWith(failure, "0:0 1:0") }, "0:0 1:0", "0:101@101 1:100@100"},
-		"resent_known_copy":      {func(r *rig) { r.serveWith(kerror.DuplicateSequenceNumber, "0:0") }, "0:0", "0:100@100"},
-		"resent_with_Acks_0":     {func(r *rig) { r.serve("0:0"); r.isAcks0 = true }, "0:0", "0:101@101"},
-		"resent_after_withheld":  {func(r *rig) { r.isWithheld = true; r.serve("0:0"); r.isWithheld = false }, "0:0", "0:100@100"},
-		"resent_withheld_at_0":   {func(r *rig) { r.isWithheld = true; c := r.start("0:0"); c.results()[0].BaseOffset = 0; r.finish(c) }, "0:0", "0:0@-1"},
-		"resent_without_table":   {func(r *rig) { r.conn = Conn{}; r.serve("0:0") }, "0:0", "0:101@101"},
+		"resent":                   {func(r *rig) { r.serve("0:0 1:0") }, "1:0", "1:101@101"},
+		"resent_among_others":      {func(r *rig) { r.serve("1:0") }, "0:0 1:0 2:0", "0:101@101 1:100@100 2:102@102"},
+		"resent_after_a_swap":      {edited("0:0 1:0", func(rs results) results { return results{rs[1], rs[0]} }), "0:0 1:0", "0:100@100 1:101@101"},
+		"resent_after_an_omission": {edited("0:0 1:0", func(rs results) results { return rs[1:] }), "1:0", "1:101@101"},
+		"resent_with_company":      {func(r *rig) { r.serve("0:0") }, "0:0 0:-1", "0:101@101 0:102@102"},
+		"resent_from_company":      {func(r *rig) { r.serve("0:0 0:-1") }, "0:0", "0:102@102"},
+		"resent_after_a_failure":   {func(r *rig) { r.serveWith(failure, "0:0 1:0") }, "0:0 1:0", "0:101@101 1:100@100"},
+		"resent_known_copy":        {func(r *rig) { r.serveWith(kerror.DuplicateSequenceNumber, "0:0") }, "0:0", "0:100@100"},
+		"resent_with_Acks_0":       {func(r *rig) { r.serve("0:0"); r.isAcks0 = true }, "0:0", "0:101@101"},
+		"resent_after_withheld":    {func(r *rig) { r.isWithheld = true; r.serve("0:0"); r.isWithheld = false }, "0:0", "0:100@100"},
+		"resent_withheld_at_0":     {withheld(0, kerror.None), "0:0", "0:0@-1"},
+		"resent_withheld_failure":  {withheld(0, failure), "0:0", "0:100@100"},
+		"resent_without_offset":    {edited("0:0", func(rs results) results { rs[0].BaseOffset = -1; return rs }), "0:0", "0:-1@100"},
+		"resent_without_table":     {func(r *rig) { r.conn = Conn{}; r.serve("0:0") }, "0:0", "0:101@101"},
 
 		"restored":            {func(r *rig) { r.server.Restore(first, 50, batch(0)) }, "0:0 1:0", "0:50@-1 1:100@100"},
 		"truncated":           {func(r *rig) { r.serve("0:0 1:0"); r.server.Truncate(first, 100) }, "0:0 1:0", "0:102@102 1:101@101"},
@@ -206,6 +227,31 @@ func TestOverlappingBatchFailsBehindAFailure(t *testing.T) {
 	}
 	if got, want := r.serve("0:0")+" "+r.serve("0:1"), "0:102@102 0:103@103"; got != want {
 		t.Errorf("the resent batches get %q, want %q", got, want)
+	}
+}
+
+func TestOverlappingBatchKeepsItsOwnFailure(t *testing.T) {
+	r := &rig{code: kerror.KafkaStorageError}
+	failing, behind := r.start("0:0"), r.start("0:1")
+
+	r.finish(failing)
+
+	if got, want := r.finish(behind), "0:KAFKA_STORAGE_ERROR"; got != want {
+		t.Errorf("got the result %q, want %q", got, want)
+	}
+}
+
+func TestDeletionByIDCountsBesideOneByName(t *testing.T) {
+	r := new(rig)
+	r.conn = r.server.NewConn()
+	r.serve("0:0")
+
+	r.server.NoteDeletion(&kafka.DeleteTopicsResponse{
+		Responses: []kafka.DeleteTopicsResponseDeletableTopicResult{{}, {Name: kwire.StringOf("other")}},
+	})
+
+	if got, want := r.serve("0:0"), "0:101@101"; got != want {
+		t.Errorf("got the result %q, want %q", got, want)
 	}
 }
 

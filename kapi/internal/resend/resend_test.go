@@ -3,6 +3,7 @@ package resend
 import (
 	"fmt"
 	"math"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -106,6 +107,9 @@ func TestFateOfABatch(t *testing.T) {
 		"old_conn_stays_abandoned":  {func(s *scene) { one(s); s.fail(3, at(0, 1)); s.fail(2, at(0, 1)) }, 2, at(0, 2), "superseded"},
 		"new_epoch_from_0":          {one, 3, at(1, 0), "new"},
 		"new_epoch_from_1":          {one, 3, at(1, 1), "overtakes"},
+		"new_epoch_on_an_old_conn":  {one, 1, at(1, 0), "new"},
+		"new_epoch_behind_running":  {running, 2, at(1, 0), "new"},
+		"old_epoch_behind_running":  {func(s *scene) { s.run(2, at(1, 0)) }, 2, at(0, 4), "running"},
 		"old_epoch_on_the_same":     {nextEpoch, 2, at(0, 4), "new"},
 		"old_epoch_on_a_fenced":     {nextEpoch, 3, at(0, 4), "superseded"},
 		"old_epoch_on_a_later_conn": {nextEpoch, 4, at(0, 4), "new"},
@@ -123,6 +127,7 @@ func TestFateOfABatch(t *testing.T) {
 		"gap_after_a_restore":     {restored, 2, at(0, 7), "overtakes"},
 		"next_after_a_restore":    {restored, 2, at(0, 6), "new"},
 		"restored_twice":          {func(s *scene) { six(s); s.Restore(source, at(0, 5), 50) }, 2, at(0, 1), "resent {101 9}"},
+		"restored_as_the_last":    {func(s *scene) { six(s); s.Restore(source, at(0, 3), 50) }, 3, at(0, 6), "overtakes"},
 		"restored_in_its_handler": {func(s *scene) { b := s.run(2, at(0, 0)); s.Restore(source, at(0, 0), 50); s.acknowledge(2, b, 60) }, 2, at(0, 0), "resent {60 9}"},
 		"truncated_at_it":         {func(s *scene) { one(s); s.Forget(100, all) }, 2, at(0, 0), "new"},
 		"truncated_behind_it":     {func(s *scene) { one(s); s.Forget(101, all) }, 2, at(0, 0), "resent {100 9}"},
@@ -197,6 +202,24 @@ func TestResentBatchWaitsForItsOriginal(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestFinishWakesEveryWaitingBatch(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, started := new(scene), time.Now()
+		original := s.run(1, at(0, 0))
+		var wg sync.WaitGroup
+		for _, conn := range []uint64{2, 3} {
+			wg.Go(func() { s.Start(conn, []Batch{{Source: source, ID: at(0, 0)}}, Verdicts{}, nil) })
+		}
+		synctest.Wait()
+
+		s.acknowledge(1, original, 100)
+
+		if wg.Wait(); time.Since(started) > 0 {
+			t.Errorf("a batch has waited for %v", time.Since(started))
+		}
+	})
 }
 
 func TestSequenceNumbersWrapAround(t *testing.T) {

@@ -652,6 +652,7 @@ func TestGatewayAdvertisesCommonVersions(t *testing.T) {
 func TestForwardRefusesUnsafeSettings(t *testing.T) {
 	addrs := []string{"memory:0"}
 	credentials := func(context.Context, string) (kapi.SASL, error) { return loginOf("admin"), nil }
+	certificate := func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return new(tls.Certificate), nil }
 	for want, c := range map[string]struct {
 		server  *kapi.Server
 		gateway kapi.Gateway
@@ -660,6 +661,9 @@ func TestForwardRefusesUnsafeSettings(t *testing.T) {
 		"client certificate":        {new(kapi.Server), kapi.Gateway{Addrs: addrs, TLS: &tls.Config{Certificates: make([]tls.Certificate, 1)}}},
 		"needs Server.SASL":         {new(kapi.Server), kapi.Gateway{Addrs: addrs, Credentials: credentials}},
 		"needs Gateway.Credentials": {&kapi.Server{SASL: UsersWithPassword()}, kapi.Gateway{Addrs: addrs}},
+		"Gateway.TLS":               {new(kapi.Server), kapi.Gateway{Addrs: addrs, TLS: &tls.Config{GetClientCertificate: certificate}}},
+		"needs Gateway.Listen":      {new(kapi.Server), kapi.Gateway{Addrs: addrs, Nodes: []int32{1}}},
+		"already a gateway":         {newPipedRig(t).start().server, kapi.Gateway{Addrs: addrs}},
 		"Server.Lock":               {&kapi.Server{Lock: new(sync.Mutex)}, kapi.Gateway{Addrs: addrs}},
 	} {
 		if err := c.server.Forward(c.gateway); err == nil || !strings.Contains(err.Error(), want) {

@@ -386,3 +386,18 @@ func TestGatewayOpensPortAgainAfterItsListenerHasFailed(t *testing.T) {
 		r.log.Want(t, "the port for broker 2 has failed: the network is down")
 	})
 }
+
+func TestApiVersionsDoesNotFreeAClientToFollowItsBroker(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newPortsRig(t).start()
+		conn := r.dial(2)
+		Must(kapi.Call(conn, orderRequest(-1, "before")))
+		kapi.Call(conn, kafka.NewApiVersionsRequest())
+
+		r.setHosts(map[int32]string{1: "a", 2: "c"})
+		r.refresh()
+		kapi.Call(conn, orderRequest(-1, "refused"))
+
+		r.wantStoredOn("b")
+	})
+}

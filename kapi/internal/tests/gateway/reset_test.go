@@ -78,3 +78,36 @@ func TestGatewayFailsNewConnectionAsItsBrokerDoes(t *testing.T) {
 		}
 	}
 }
+
+// A reset would destroy the responses in transit.
+func TestGatewayResetsOnlyAtTheFirstRequest(t *testing.T) {
+	for name, c := range map[string]struct {
+		earlier   kwire.Message
+		isOrderly bool
+	}{
+		"after ApiVersions": {earlier: kafka.NewApiVersionsRequest()},
+		"after ListGroups":  {earlier: kafka.NewListGroupsRequest(), isOrderly: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			broker, server := NewPipedBroker(), new(kapi.Server)
+			kapi.Handle(broker, func(*Header, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error { return ErrHangUp })
+			dial := func(ctx context.Context, addr string) (net.Conn, error) {
+				return dyingConn{Must(PipeTo(broker)(ctx, addr)), &net.OpError{Op: "read", Err: errors.New("connection reset by peer")}}, nil
+			}
+			LogOf(server)
+			WantError(t, server.Forward(kapi.Gateway{Addrs: []string{"memory:0"}, Dial: dial}), nil)
+			defer server.Close()
+			conn := Must(net.Dial("tcp", Listen(t, server, nil)))
+			defer conn.Close()
+			Must(conn.Write(RequestFrameOf(c.earlier, 0)))
+			Must(kwire.ReadFrame(conn, nil, 1<<20))
+
+			Must(conn.Write(RequestFrameOf(Heartbeat, 0)))
+			_, err := conn.Read(make([]byte, 1))
+
+			if (err == io.EOF) != c.isOrderly {
+				t.Errorf("the connection has ended with %v; want an orderly end: %v", err, c.isOrderly)
+			}
+		})
+	}
+}

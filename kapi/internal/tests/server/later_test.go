@@ -306,3 +306,56 @@ func TestResponseIsWrittenBeforeNextHandler(t *testing.T) {
 
 	WantCodes(t, c.ProduceCodes(1), kerror.None)
 }
+
+func TestLockIsHeldAgainAfterLater(t *testing.T) {
+	locks, s := 0, new(kapi.Server)
+	s.Lock = unlockHook(func() { locks++ })
+	kapi.Handle(s, func(h *Header, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+		return kapi.Later(func(error) error { return AcknowledgeAll(h, req, resp) })
+	})
+
+	Must(s.Answer(FrameToAnswer(SequencedRequest(-1, 0, 1), 9)))
+
+	if locks != 2 {
+		t.Errorf("Lock is held %d times, want once for the handler and once for the encoding", locks)
+	}
+}
+
+func TestOnlyProduceOverlaps(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := new(kapi.Server)
+		kapi.Handle(s, func(*Header, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error {
+			return kapi.Later(func(error) error { time.Sleep(time.Second); return nil })
+		})
+		started := handleLater(s, func(context.Context, int32, error) error { return nil })
+		c := NewPipeClient(t, s)
+
+		c.Post(RequestFrameOf(Heartbeat, 0), sequencedFrame(0))
+
+		if synctest.Wait(); started.Load() != 0 {
+			t.Error("Produce has started before Heartbeat has finished")
+		}
+		c.Receive(kafka.NewHeartbeatResponse(), 0)
+		WantCodes(t, c.ProduceCodes(1), kerror.None)
+	})
+}
+
+func TestLaterWarnsAcks0BehindAFailure(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var behind error
+		s := &kapi.Server{Log: func(error) {}}
+		handleLater(s, func(_ context.Context, sequence int32, earlier error) error {
+			if time.Sleep(time.Second); sequence == 0 {
+				return errNoStorage
+			}
+			behind = earlier
+			return earlier
+		})
+		c := NewPipeClient(t, s)
+
+		c.Post(sequencedFrame(0), RequestFrameOf(SequencedRequest(0, 1, 1), 9))
+		<-c.Ended
+
+		WantError(t, behind, context.Canceled)
+	})
+}

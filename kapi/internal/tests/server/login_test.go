@@ -352,3 +352,32 @@ func FuzzLogin(f *testing.F) {
 		}
 	})
 }
+
+func TestServerWithoutLookupOffersOnlyTokens(t *testing.T) {
+	s := AuthenticatingServer()
+	s.SASL.Lookup = nil
+
+	resp, _ := NewPipeClient(t, s).Exchange(ChooseMechanism("PLAIN"), 1)
+
+	if got := resp.(*kafka.SaslHandshakeResponse).Mechanisms; !slices.Equal(got, []string{"OAUTHBEARER"}) {
+		t.Errorf("the server offers %q, want only OAUTHBEARER", got)
+	}
+}
+
+func TestHandshakeDoesNotStopTheTimeToAuthenticate(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := NewPipeClient(t, AuthenticatingServer())
+
+		c.Exchange(ChooseMechanism("PLAIN"), 1)
+
+		if time.Sleep(30 * time.Second); !c.HasEnded() {
+			t.Error("the client is still connected after 30 seconds")
+		}
+	})
+}
+
+func TestAnswerAuthenticatesNobody(t *testing.T) {
+	_, err := AuthenticatingServer().Answer(FrameToAnswer(saslToken("^alice^pear"), 1))
+
+	WantErrorText(t, err, "authentication needs a connection")
+}

@@ -87,3 +87,44 @@ func TestTimeInLaterIsNotIdle(t *testing.T) {
 		}
 	})
 }
+
+func TestWaitForAnEarlierRequestIsNotAStall(t *testing.T) {
+	for name, timeout := range map[string]time.Duration{"default": 0, "IdleTimeout": time.Minute} {
+		RunInBubble(t, name, func(t *testing.T) {
+			s := &kapi.Server{IdleTimeout: timeout}
+			kapi.Handle(s, func(h *Header, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+				return kapi.Later(func(error) error {
+					time.Sleep(time.Hour)
+					return AcknowledgeAll(h, req, resp)
+				})
+			})
+			c, next := NewPipeClient(t, s), RequestFrameOf(kafka.NewApiVersionsRequest(), 0)
+
+			c.Post(sequencedFrame(0), next[:2], next[2:10], next[10:])
+
+			WantCodes(t, c.ProduceCodes(1), kerror.None)
+			if !c.Receive(kafka.NewApiVersionsResponse(), 0) {
+				t.Error("the request that has waited gets no response")
+			}
+		})
+	}
+}
+
+func TestTimeInAHandlerIsNotIdle(t *testing.T) {
+	for name, timeout := range map[string]time.Duration{"default": 0, "IdleTimeout": time.Minute} {
+		RunInBubble(t, name, func(t *testing.T) {
+			s := &kapi.Server{IdleTimeout: timeout}
+			kapi.HandleContext(s, func(ctx context.Context, _ *Header, _ *kafka.HeartbeatRequest, _ *kafka.HeartbeatResponse) error {
+				time.Sleep(time.Hour)
+				return ctx.Err()
+			})
+			c := NewPipeClient(t, s)
+
+			for i := range 2 {
+				if _, isServed := c.Exchange(kafka.NewHeartbeatRequest(), 0); !isServed {
+					t.Fatalf("request %d gets no response", i)
+				}
+			}
+		})
+	}
+}

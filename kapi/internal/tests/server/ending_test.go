@@ -1,0 +1,236 @@
+package server_test
+
+import (
+	"context"
+	"errors"
+	"net"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
+	. "github.com/kgen-go/kgen/kapi/internal/tests/kapitest"
+	"github.com/kgen-go/kgen/kerror"
+)
+
+func TestContextOfConnectionEndsAfterARefusal(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var connCtx context.Context
+		s := &kapi.Server{Log: func(error) {}, CheckRequest: refuseProduce}
+		s.ConnContext = func(ctx context.Context, _ net.Conn) context.Context {
+			connCtx = ctx
+			return ctx
+		}
+		c := NewPipeClient(t, s)
+
+		c.Post(sequencedFrame(0))
+		<-c.Ended
+
+		WantError(t, connCtx.Err(), context.Canceled)
+	})
+}
+
+func TestClientThatLeavesBeforeItsLoginIsNotReported(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := AuthenticatingServer()
+		log := LogOf(s)
+
+		NewPipeClient(t, s).Close()
+		time.Sleep(time.Hour)
+
+		log.Want(t)
+	})
+}
+
+func TestLookupIsCanceledWithItsConnection(t *testing.T) {
+	for name, end := range map[string]func(*PipeClient){
+		"disconnect": func(c *PipeClient) { c.Close() },
+		"time limit": func(*PipeClient) { time.Sleep(30 * time.Second) },
+	} {
+		RunInBubble(t, name, func(t *testing.T) {
+			s := AuthenticatingServer()
+			s.SASL.Lookup = func(ctx context.Context, _ string) (kapi.Credential, error) {
+				select {
+				case <-ctx.Done():
+				case <-time.After(time.Hour):
+				}
+				return "", ctx.Err()
+			}
+			c := NewPipeClient(t, s)
+			c.Exchange(ChooseMechanism("PLAIN"), 1)
+			c.Post(RequestFrameOf(&kafka.SaslAuthenticateRequest{AuthBytes: []byte("\x00alice\x00pear")}, 2))
+			synctest.Wait()
+
+			end(c)
+
+			if !c.HasEnded() {
+				t.Error("the lookup is still running")
+			}
+		})
+	}
+}
+
+func TestFailureInLaterCancelsTheRequestsBehindIt(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var behind error
+		s := &kapi.Server{Log: func(error) {}}
+		handleLater(s, func(ctx context.Context, sequence int32, earlier error) error {
+			if time.Sleep(time.Second); sequence == 0 {
+				return errNoStorage
+			}
+			behind = ctx.Err()
+			return earlier
+		})
+		c := NewPipeClient(t, s)
+
+		postSequences(c, 0, 2)
+		<-c.Ended
+
+		WantError(t, behind, context.Canceled)
+	})
+}
+
+// The second batch does not overlap, because its producer has yet to catch up.
+func TestWaitingBatchReachesNoHandlerAfterAFailureInLater(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		results := []error{kerror.KafkaStorageError.Err(), errNoStorage, nil}
+		s := &kapi.Server{Log: func(error) {}}
+		started := handleLater(s, func(context.Context, int32, error) (err error) {
+			time.Sleep(time.Second)
+			err, results = results[0], results[1:]
+			return err
+		})
+		c := NewPipeClient(t, s)
+		c.Post(sequencedFrame(0))
+		WantCodes(t, c.ProduceCodes(1), kerror.KafkaStorageError)
+
+		c.Post(sequencedFrame(0), sequencedFrame(0))
+
+		if <-c.Ended; started.Load() != 2 {
+			t.Errorf("the handler has got %d requests, want 2", started.Load())
+		}
+	})
+}
+
+func TestRequestWithAResponseIsSkippedBehindAnAbandonedOne(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := new(kapi.Server)
+		kapi.HandleContext(s, func(ctx context.Context, _ *Header, _ *kafka.HeartbeatRequest, _ *kafka.HeartbeatResponse) error {
+			<-ctx.Done()
+			return ctx.Err()
+		})
+		started := handleLater(s, func(context.Context, int32, error) error { return nil })
+		c := NewPipeClient(t, s)
+		c.Post(RequestFrameOf(kafka.NewHeartbeatRequest(), 0), sequencedFrame(0))
+		synctest.Wait()
+
+		c.Close()
+
+		if <-c.Ended; started.Load() != 0 {
+			t.Error("the handler has got a batch that its producer will send again")
+		}
+	})
+}
+
+func TestLaterLearnsThatAnEarlierRequestIsAbandoned(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var warned []int32
+		s := new(kapi.Server)
+		handleLater(s, func(ctx context.Context, sequence int32, earlier error) error {
+			if <-ctx.Done(); errors.Is(earlier, context.Canceled) {
+				warned = append(warned, sequence)
+			}
+			return ctx.Err()
+		})
+		c := NewPipeClient(t, s)
+		postSequences(c, 0, 2)
+		synctest.Wait()
+
+		c.Close()
+
+		if <-c.Ended; !slices.Equal(warned, []int32{1}) {
+			t.Errorf("the batches %v got earlier, want 1", warned)
+		}
+	})
+}
+
+func TestCloseCancelsProduceWithoutAcksThatOutlivesItsClient(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		contexts := make(chan context.Context, 1)
+		s := &kapi.Server{Log: func(error) {}}
+		kapi.HandleContext(s, func(ctx context.Context, _ *Header, _ *kafka.HeartbeatRequest, _ *kafka.HeartbeatResponse) error {
+			<-ctx.Done()
+			return ctx.Err()
+		})
+		handleLater(s, func(ctx context.Context, _ int32, _ error) error {
+			contexts <- ctx
+			<-t.Context().Done()
+			return nil
+		})
+		l := serveScripted(s)
+		defer l.fail(net.ErrClosed)
+		conn := l.dial()
+		Must(conn.Write(slices.Concat(RequestFrameOf(Heartbeat, 0), RequestFrameOf(SequencedRequest(0, 0, 1), 9))))
+		conn.Close()
+		ctx := <-contexts
+		WantError(t, ctx.Err(), nil)
+
+		s.Close()
+
+		synctest.Wait()
+		WantError(t, ctx.Err(), context.Canceled)
+	})
+}
+
+func TestPanicInConnContextReachesTheStandardLogger(t *testing.T) {
+	logged := captureLog(t)
+	s := &kapi.Server{ConnContext: func(context.Context, net.Conn) context.Context { panic("no certificate") }}
+
+	<-NewPipeClient(t, s).Ended
+
+	if !strings.Contains(logged.String(), "no certificate") {
+		t.Errorf("the log has %q, want the panic", logged)
+	}
+}
+
+func TestShutdownChecksNoRequestThatAwaitsItsTurn(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var checked []kafka.Key
+		s := &kapi.Server{CheckRequest: func(_ context.Context, key kafka.Key, _ int16, _ int) error {
+			checked = append(checked, key)
+			return nil
+		}}
+		handleLater(s, func(context.Context, int32, error) error { time.Sleep(time.Second); return nil })
+		l := serveScripted(s)
+		defer l.fail(net.ErrClosed)
+		c := &PipeClient{Conn: l.dial()}
+		c.DiscardResponses()
+		Must(c.Write(slices.Concat(sequencedFrame(0), RequestFrameOf(kafka.NewApiVersionsRequest(), 0))))
+		synctest.Wait()
+
+		WantError(t, s.Shutdown(t.Context()), nil)
+
+		if want := []kafka.Key{kafka.KeyProduce}; !slices.Equal(checked, want) {
+			t.Errorf("CheckRequest has got %v, want %v", checked, want)
+		}
+	})
+}
+
+func TestRequestIsNotServedAfterCloseDuringItsCheck(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := new(kapi.Server)
+		s.CheckRequest = func(context.Context, kafka.Key, int16, int) error { return s.Close() }
+		started := handleLater(s, func(context.Context, int32, error) error { return nil })
+		l := serveScripted(s)
+		defer l.fail(net.ErrClosed)
+
+		l.dial().Write(sequencedFrame(0))
+
+		if synctest.Wait(); started.Load() != 0 {
+			t.Error("the handler has got the request")
+		}
+	})
+}
