@@ -28,6 +28,7 @@ func TestRelay(t *testing.T) {
 		"a handshake drops a claim":  {history: history{scram, first, plain, bob}, principal: "bob", succeeded: true},
 		"a stray token":              {history: history{plain, alice, refused("\x00bob\x00secret")}, principal: "alice", succeeded: true},
 		"only the broker can tell":   {history: history{chosen("OAUTHBEARER"), alice}, succeeded: true},
+		"a name after none":          {history: history{chosen("OAUTHBEARER"), alice, plain, alice}, principal: "alice", succeeded: true},
 		"renewed":                    {history: history{plain, alice, plain, alice}, principal: "alice", succeeded: true},
 		"renewed as another user":    {history: history{plain, alice, plain, bob}, principal: "alice", succeeded: true, wantsErr: true},
 	} {

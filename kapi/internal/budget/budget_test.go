@@ -115,6 +115,30 @@ func TestEachConsumerGetsHalfOfTheRoom(t *testing.T) {
 	}
 }
 
+func TestOverdrawnPoolStillGrantsTheFreeRecords(t *testing.T) {
+	b := New(2*MiB, 0, 0)
+	large, next := b.Open(), b.Open()
+	large.ChargeResponse(10 * MiB)
+
+	if room := next.GrantRecords(5 * MiB); room != MiB {
+		t.Errorf("got room for %d bytes, want 1 MiB", room)
+	}
+}
+
+func TestAbandonedWaitForDecodingHoldsNothing(t *testing.T) {
+	b := New(2*MiB, 0, 0)
+	holder, waiter := b.Open(), b.Open()
+	holder.ChargeDecoding(t.Context(), 5000, 0)
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+
+	err := waiter.ChargeDecoding(ctx, 5000, 0)
+
+	if err == nil || waiter.HoldsShare() || b.decoded.hasLine() {
+		t.Errorf("got the error %v, the shares %v and the line %v", err, waiter.held, b.decoded.line)
+	}
+}
+
 func TestOnlyGrowthBeyondThePoolIsAShortage(t *testing.T) {
 	p, held := &responsePool{limit: 100}, int64(0)
 	var got []uint64
@@ -149,6 +173,9 @@ func TestResponseThatCannotBeCutIsDroppedOnlyFarBeyondThePool(t *testing.T) {
 
 			if err == nil || !strings.Contains(err.Error(), "Server.MemoryBudget") {
 				t.Errorf("one more response gets %v, want an error that names the setting", err)
+			}
+			if err := p.resize(&held[test.wanted], 0); err != nil {
+				t.Errorf("a response that needs no share: %v", err)
 			}
 			p.giveBack(&held[0])
 			if err := p.resize(&held[test.wanted], 64*MiB); err != nil {

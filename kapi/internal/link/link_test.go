@@ -135,3 +135,54 @@ func TestOnlyTheFirstEndCounts(t *testing.T) {
 		t.Errorf("the cause is %v", l.cause)
 	}
 }
+
+// linkTo returns a link to a broker that answers the first request with the given body, under correlation ID 0.
+func linkTo(t *testing.T, body string) *Link {
+	near, far := net.Pipe()
+	go func() {
+		kwire.ReadFrame(far, nil, 1<<20)
+		frame := "\x00\x00\x00\x00" + body
+		far.Write(append(binary.BigEndian.AppendUint32(nil, uint32(len(frame))), frame...))
+	}()
+	return New(t.Context(), near, "memory:0", func() {})
+}
+
+func TestBrokersFailsWithoutAListOfBrokers(t *testing.T) {
+	const throttle, none, null, controller = "\x00\x00\x00\x00", "\x00\x00\x00\x00", "\xff\xff", "\xff\xff\xff\xff"
+	for name, test := range map[string]struct{ body, want string }{
+		"empty":     {throttle + none + null + controller + none, "lists no brokers"},
+		"truncated": {throttle, "the broker's response"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, err := linkTo(t, test.body).Brokers(t.Context())
+
+			if err == nil || !strings.Contains(err.Error(), test.want) {
+				t.Errorf("got %v, want an error with %q", err, test.want)
+			}
+		})
+	}
+}
+
+// A broker sends it in version 0, whatever the request has (KIP-511).
+func TestRejectionOfApiVersionsIsDecoded(t *testing.T) {
+	const unsupportedVersion, oneAPI = "\x00\x23", "\x00\x00\x00\x01" + "\x00\x12" + "\x00\x00" + "\x00\x02"
+	var resp kafka.ApiVersionsResponse
+
+	err := linkTo(t, unsupportedVersion+oneAPI).RoundTrip(t.Context(), kwire.NullString{}, 3, kafka.NewApiVersionsRequest(), &resp)
+
+	if err != nil || len(resp.ApiKeys) != 1 || resp.ApiKeys[0].MaxVersion != 2 {
+		t.Errorf("got %v and %v, want ApiVersions up to 2", resp.ApiKeys, err)
+	}
+}
+
+func TestRequestThatFailsToEncodeLeavesTheLinkUnused(t *testing.T) {
+	conn := new(fakeConn)
+	l := &Link{conn: conn, stall: stall.New(conn)}
+	defer l.Retire()
+
+	err := l.RoundTrip(t.Context(), kwire.NullString{}, 1000, BrokersRequest(), kafka.NewMetadataResponse())
+
+	if !errors.Is(err, kwire.ErrUnsupportedVersion) || !l.IsQuiet(0) {
+		t.Errorf("got the error %v, and IsQuiet() = %t", err, l.IsQuiet(0))
+	}
+}

@@ -115,6 +115,7 @@ func TestTable(t *testing.T) {
 		"it keeps its broker at a start": {[]int32{2}, "b2 start", "listen2", "b:9092"},
 		"it loses only its broker":       {[]int32{2}, "start a1,b2 a1 30s a1", "listen2 listen1", ""},
 		"a failure is logged once":       {nil, "fail b2 b2 recover b2 b2", "listen2 log listen2 listen2", "b:9092"},
+		"a failure after a restart":      {nil, "b2 shutdown start fail b2", "listen2 listen2 log", "b:9092"},
 		"one attempt for each response":  {nil, "fail coordinator", "listen1 log", ""},
 		"a failed port is forgotten":     {nil, "fail b2 recover a1 30s a1", "listen2 log listen1", ""},
 		"no port opens in a shutdown":    {nil, "b2 shutdown b2", "listen2", "b:9092"},

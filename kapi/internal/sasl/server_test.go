@@ -3,6 +3,7 @@ package sasl
 import (
 	"context"
 	"errors"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -74,29 +75,51 @@ func firstStep(s *Server, mechanism, token string) (Outcome, error) {
 
 func TestFirstStep(t *testing.T) {
 	const accepted, challenged, rejected, unknown = "user", "challenged", "rejected", "failed lookup"
+	pairs := func(n int) (list string) {
+		for i := range n {
+			list += fmt.Sprintf("k%d=v^", i)
+		}
+		return list
+	}
+
 	for name, test := range map[string]struct{ mechanism, token, want string }{
-		"PLAIN":                        {Plain, "|user|pencil", accepted},
-		"PLAIN as itself":              {Plain, "user|user|pencil", accepted},
-		"PLAIN as another":             {Plain, "admin|user|pencil", rejected},
-		"wrong password":               {Plain, "|user|pen", rejected},
-		"a fourth part":                {Plain, "|user|pencil|", rejected},
-		"the decoy's password":         {Plain, "|nobody|pencil", rejected},
-		"failed lookup":                {Plain, "|offline|pencil", unknown},
-		"malformed credential":         {Plain, "|unhashed|pencil", unknown},
-		"SCRAM":                        {SCRAM256, "n,,n=user,r=1", challenged},
-		"SCRAM for an unknown user":    {SCRAM256, "y,,n=nobody,r=1", challenged},
-		"SCRAM as another":             {SCRAM256, "n,a=admin,n=user,r=1", rejected},
-		"SCRAM without a nonce":        {SCRAM256, "n,,n=user,r=", rejected},
-		"SCRAM with a bad escape":      {SCRAM256, "n,,n=us=er,r=1", rejected},
-		"SCRAM with channel binding":   {SCRAM256, "p=tls-unique,,n=user,r=1", rejected},
-		"bearer":                       {Bearer, "n,a=user,^k=v^auth=bearer  good^^", accepted},
-		"bearer as another":            {Bearer, "n,a=admin,^auth=Bearer good^^", rejected},
-		"invalid token":                {Bearer, "n,,^auth=Bearer bad^^", rejected},
-		"expired token":                {Bearer, "n,,^auth=Bearer expired^^", rejected},
-		"token without a principal":    {Bearer, "n,,^auth=Bearer anonymous^^", rejected},
-		"another scheme":               {Bearer, "n,,^auth=Basic good^^", rejected},
-		"bearer with a repeated key":   {Bearer, "n,,^auth=Bearer bad^auth=Bearer good^^", rejected},
-		"bearer without the last byte": {Bearer, "n,,^auth=Bearer good^", rejected},
+		"PLAIN":                         {Plain, "|user|pencil", accepted},
+		"PLAIN as itself":               {Plain, "user|user|pencil", accepted},
+		"PLAIN as another":              {Plain, "admin|user|pencil", rejected},
+		"wrong password":                {Plain, "|user|pen", rejected},
+		"a fourth part":                 {Plain, "|user|pencil|", rejected},
+		"the decoy's password":          {Plain, "|nobody|pencil", rejected},
+		"failed lookup":                 {Plain, "|offline|pencil", unknown},
+		"malformed credential":          {Plain, "|unhashed|pencil", unknown},
+		"SCRAM":                         {SCRAM256, "n,,n=user,r=1", challenged},
+		"SCRAM for an unknown user":     {SCRAM256, "y,,n=nobody,r=1", challenged},
+		"SCRAM as itself":               {SCRAM256, "n,a=user,n=user,r=1", challenged},
+		"SCRAM without n=":              {SCRAM256, "n,,user,r=1", rejected},
+		"SCRAM without r=":              {SCRAM256, "n,,n=user,1", rejected},
+		"SCRAM without a=":              {SCRAM256, "n,user,n=user,r=1", rejected},
+		"SCRAM for an empty name":       {SCRAM256, "n,,n=,r=1", rejected},
+		"SCRAM as an empty name":        {SCRAM256, "n,a=,n=user,r=1", rejected},
+		"SCRAM with a byte 0":           {SCRAM256, "n,,n=us|er,r=1", rejected},
+		"SCRAM with half a header":      {SCRAM256, "n,", rejected},
+		"SCRAM as another":              {SCRAM256, "n,a=admin,n=user,r=1", rejected},
+		"SCRAM without a nonce":         {SCRAM256, "n,,n=user,r=", rejected},
+		"SCRAM with a bad escape":       {SCRAM256, "n,,n=us=er,r=1", rejected},
+		"SCRAM with channel binding":    {SCRAM256, "p=tls-unique,,n=user,r=1", rejected},
+		"bearer":                        {Bearer, "n,a=user,^k=v^auth=bearer  good^^", accepted},
+		"bearer as another":             {Bearer, "n,a=admin,^auth=Bearer good^^", rejected},
+		"invalid token":                 {Bearer, "n,,^auth=Bearer bad^^", rejected},
+		"expired token":                 {Bearer, "n,,^auth=Bearer expired^^", rejected},
+		"token without a principal":     {Bearer, "n,,^auth=Bearer anonymous^^", rejected},
+		"another scheme":                {Bearer, "n,,^auth=Basic good^^", rejected},
+		"bearer with a bad header":      {Bearer, "n,user,^auth=Bearer good^^", rejected},
+		"bearer without the first byte": {Bearer, "n,,auth=Bearer good^^", rejected},
+		"bearer without an end":         {Bearer, "n,,^auth=Bearer good", rejected},
+		"bearer with an empty key":      {Bearer, "n,,^=v^auth=Bearer good^^", rejected},
+		"bearer with only a key":        {Bearer, "n,,^k^auth=Bearer good^^", rejected},
+		"bearer with 100 pairs":         {Bearer, "n,,^" + pairs(99) + "auth=Bearer good^^", accepted},
+		"bearer with 101 pairs":         {Bearer, "n,,^" + pairs(100) + "auth=Bearer good^^", rejected},
+		"bearer with a repeated key":    {Bearer, "n,,^auth=Bearer bad^auth=Bearer good^^", rejected},
+		"bearer without the last byte":  {Bearer, "n,,^auth=Bearer good^", rejected},
 	} {
 		t.Run(name, func(t *testing.T) {
 			outcome, err := firstStep(newServer(), test.mechanism, test.token)
@@ -114,6 +137,73 @@ func TestFirstStep(t *testing.T) {
 				t.Errorf("got %q and the error %v, want %q", got, err, test.want)
 			}
 		})
+	}
+}
+
+// A program may have hashed an empty password elsewhere, or accept any token.
+func TestEmptyNameOrSecretReachesNoCallback(t *testing.T) {
+	s := &Server{
+		Lookup: func(context.Context, string) (string, error) { return "", errors.New("Lookup is called") },
+		CheckToken: func(context.Context, string, map[string]string) (string, time.Time, error) {
+			return "user", time.Time{}, nil
+		},
+	}
+	for token, mechanism := range map[string]string{"||pencil": Plain, "|user|": Plain, "n,,^auth=Bearer ^^": Bearer} {
+		if _, err := firstStep(s, mechanism, token); err != errMalformedToken {
+			t.Errorf("%s gets %v, want %v", token, err, errMalformedToken)
+		}
+	}
+}
+
+func TestExtensionsLackTheToken(t *testing.T) {
+	var got map[string]string
+	s := &Server{CheckToken: func(_ context.Context, _ string, extensions map[string]string) (string, time.Time, error) {
+		got = extensions
+		return "user", time.Time{}, nil
+	}}
+
+	firstStep(s, Bearer, "n,,^k=v^auth=Bearer good^^")
+
+	if diff := cmp.Diff(map[string]string{"k": "v"}, got); diff != "" {
+		t.Errorf("extensions (-want +got):\n%s", diff)
+	}
+}
+
+func TestMalformedCredentialIsRefused(t *testing.T) {
+	for name, test := range map[string]struct{ part, replacement string }{
+		"unknown mechanism":   {"SHA-256", "SHA-1"},
+		"too few iterations":  {"$4096:", "$4095:"},
+		"too many iterations": {"$4096:", "$2000000000:"},
+		"bad salt":            {"W22Z", "W22!"},
+		"short stored key":    {"WG5d", ""},
+		"short server key":    {"wfPL", ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			credential := strings.Replace(pencil, test.part, test.replacement, 1)
+
+			_, err := verifierFor(credential, Plain)
+
+			if err != errBadCredential {
+				t.Errorf("got %v, want %v", err, errBadCredential)
+			}
+		})
+	}
+}
+
+func TestMalformedDecoyFailsTheLookup(t *testing.T) {
+	s := newServer()
+	s.Decoy = "pencil"
+
+	_, err := firstStep(s, Plain, "|user|pencil")
+
+	if !errors.As(err, new(LookupError)) {
+		t.Errorf("got %v, want a LookupError", err)
+	}
+}
+
+func TestEachHashHasItsOwnSalt(t *testing.T) {
+	if first, second := Hash("pencil"), Hash("pencil"); first == second {
+		t.Errorf("got %s twice", first)
 	}
 }
 

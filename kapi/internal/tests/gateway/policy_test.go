@@ -5,9 +5,11 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"slices"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
@@ -322,4 +324,64 @@ func TestGatewayEvictsSlowClientOfOnePort(t *testing.T) {
 	r.check(r.call(dial(), large, kafka.NewProduceResponse(), 9))
 
 	r.log.Want(t, "while others wait")
+}
+
+func TestPolicyPassesOnAFailureOfTheBroker(t *testing.T) {
+	inspect := func(after func(kwire.Message) error, err error) kapi.Gateway {
+		return kapi.Gateway{Inspect: func(context.Context, *Header, kwire.Message) (func(kwire.Message) error, error) { return after, err }}
+	}
+	for name, policy := range map[string]kapi.Gateway{
+		"Tenant":              {Tenant: tenantRed},
+		"after":               inspect(func(kwire.Message) error { return nil }, nil),
+		"refusal of Metadata": inspect(nil, kerror.TopicAuthorizationFailed.Err()),
+	} {
+		RunInBubble(t, name, func(t *testing.T) {
+			s := &kapi.Server{OptionalSASL: true}
+			log := LogOf(s)
+			policy.Addrs, policy.Dial = []string{"memory:0"}, brokerThatDies(io.EOF)
+			WantError(t, s.Forward(policy), nil)
+
+			if resp, isServed := NewPipeClient(t, s).Exchange(kafka.NewMetadataRequest(), 9); isServed {
+				t.Errorf("the client has got %v", resp)
+			}
+
+			log.Want(t, "the connection to broker memory:0 has ended")
+		})
+	}
+}
+
+func TestRefusalWithoutACodeIsNoSuccess(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newTrafficRig(t)
+		r.options.Inspect = func(context.Context, *Header, kwire.Message) (func(kwire.Message) error, error) {
+			return nil, new(kerror.Error)
+		}
+
+		NewPipeClient(t, r.start().server).Exchange(kafka.NewMetadataRequest(), 9)
+
+		r.want("dial", "Metadata") // only to learn that the broker serves the client
+	})
+}
+
+func TestRefusedMetadataAsksForNoTopicAndNamesTheCluster(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newTrafficRig(t)
+		r.server.OptionalSASL = true
+		r.options.Inspect = func(context.Context, *Header, kwire.Message) (func(kwire.Message) error, error) {
+			return nil, kerror.TopicAuthorizationFailed.Err()
+		}
+		kapi.Handle(r.server, func(h *Header, req *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
+			if req.Topics == nil {
+				t.Error("the handler is asked for all topics")
+			}
+			resp.ClusterId, resp.ControllerId = kwire.StringOf("east"), 1
+			return NameOneBroker(h, req, resp)
+		})
+
+		m, _ := NewPipeClient(t, r.start().server).Exchange(neighbor.Fill(kafka.NewMetadataRequest(), 9, blue.Names), 9)
+
+		if resp := m.(*kafka.MetadataResponse); resp.ClusterId.Value != "east" || resp.ControllerId != 1 {
+			t.Errorf("got %v", kapi.Log(resp))
+		}
+	})
 }

@@ -111,3 +111,18 @@ func TestGatewayResetsOnlyAtTheFirstRequest(t *testing.T) {
 		})
 	}
 }
+
+func TestGatewayLeavesClosingToTheCallerOfServeConn(t *testing.T) {
+	l := Must(net.Listen("tcp", "127.0.0.1:0"))
+	defer l.Close()
+	client := Must(net.Dial("tcp", l.Addr().String()))
+	defer client.Close()
+	accepted, server := Must(l.Accept()), &kapi.Server{Log: func(error) {}}
+	unreachable := func(context.Context, string) (net.Conn, error) { return nil, errors.New("connection refused") }
+	WantError(t, server.Forward(kapi.Gateway{Addrs: []string{"memory:0"}, Dial: unreachable}), nil)
+	Must(client.Write(RequestFrameOf(kafka.NewApiVersionsRequest(), 0)))
+
+	server.ServeConn(accepted)
+
+	WantError(t, accepted.Close(), nil)
+}

@@ -139,3 +139,25 @@ func TestOverlappingRequestsShareTheBudget(t *testing.T) {
 		}
 	})
 }
+
+func TestRequestIsNotDecodedAfterItsWaitHasFailed(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := &kapi.Server{MemoryBudget: 2 << 20}
+		logged := LogOf(s)
+		kapi.Handle(s, func(*Header, *kafka.MetadataRequest, *kafka.MetadataResponse) error {
+			time.Sleep(time.Minute)
+			return nil
+		})
+		holder, frame := NewPipeClient(t, s), RequestFrameOf(metadataOf(5000, ""), 9)
+		holder.Post(frame)
+		synctest.Wait()
+
+		waiter := NewPipeClient(t, s)
+		waiter.Post(frame)
+
+		if waiter.Receive(kafka.NewMetadataResponse(), 9) {
+			t.Error("the request is served without a share")
+		}
+		logged.Want(t, "Server.MemoryBudget for 30s")
+	})
+}

@@ -203,3 +203,15 @@ func TestRefusalClosesConnectionAtOnce(t *testing.T) {
 		t.Error("the server waited for the client to close its side")
 	}
 }
+
+func TestLargeRequestWithoutHandlerGetsACodeIfItsAPIMayBeAdvertised(t *testing.T) {
+	fetch := kafka.NewFetchRequest()
+	fetch.UnknownTags.Set(100, make([]byte, 100<<10))
+	for name, req := range map[string]kwire.Message{"Produce": SequencedRequest(-1, 0, 100<<10), "Fetch": fetch} {
+		t.Run(name, func(t *testing.T) {
+			if _, isServed := NewPipeClient(t, new(kapi.Server)).Exchange(req, 12); !isServed {
+				t.Error("the server has closed the connection")
+			}
+		})
+	}
+}

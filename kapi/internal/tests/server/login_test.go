@@ -381,3 +381,14 @@ func TestAnswerAuthenticatesNobody(t *testing.T) {
 
 	WantErrorText(t, err, "authentication needs a connection")
 }
+
+func TestLargeTokenNeedsNoHandler(t *testing.T) {
+	c := NewPipeClient(t, AuthenticatingServer())
+
+	c.Exchange(ChooseMechanism("OAUTHBEARER"), 1)
+	c.Exchange(saslToken("n,,^padding="+strings.Repeat("x", 100<<10)+"^auth=Bearer forever^^"), 1)
+
+	if got := c.WhoAmI(); got != "alice" {
+		t.Errorf("the principal is %q, want alice", got)
+	}
+}

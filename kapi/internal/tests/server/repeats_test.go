@@ -134,10 +134,12 @@ func TestMetadataDescribesARepeatedTopicOnce(t *testing.T) {
 	one, two := kwire.UUID{1}, kwire.UUID{2}
 
 	for name, test := range map[string]struct{ asked, want topics }{
-		"names":                 {topics{{Name: a}, {Name: b}, {Name: a}}, topics{{Name: a}, {Name: b}}},
-		"empty names":           {topics{{Name: empty}, {Name: empty}}, topics{{Name: empty}}},
-		"IDs":                   {topics{{TopicId: one}, {TopicId: two}, {TopicId: one}}, topics{{TopicId: one}, {TopicId: two}}},
-		"a name with other IDs": {topics{{Name: a, TopicId: one}, {Name: a, TopicId: two}}, topics{{Name: a, TopicId: one}}},
+		"names":                   {topics{{Name: a}, {Name: b}, {Name: a}}, topics{{Name: a}, {Name: b}}},
+		"a name behind a repeat":  {topics{{Name: a}, {Name: a}, {Name: b}}, topics{{Name: a}, {Name: b}}},
+		"an ID and an empty name": {topics{{TopicId: one}, {Name: empty}, {TopicId: two}}, topics{{TopicId: one}, {Name: empty}, {TopicId: two}}},
+		"empty names":             {topics{{Name: empty}, {Name: empty}}, topics{{Name: empty}}},
+		"IDs":                     {topics{{TopicId: one}, {TopicId: two}, {TopicId: one}}, topics{{TopicId: one}, {TopicId: two}}},
+		"a name with other IDs":   {topics{{Name: a, TopicId: one}, {Name: a, TopicId: two}}, topics{{Name: a, TopicId: one}}},
 		"an ID with other names": {
 			topics{{Name: a, TopicId: one}, {Name: b, TopicId: one}}, topics{{Name: a, TopicId: one}},
 		},
