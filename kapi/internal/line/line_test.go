@@ -147,3 +147,36 @@ func TestWaiterKnowsWhetherItIsInLine(t *testing.T) {
 		t.Errorf("in a line of %d: %v, %v and %v; want only the third", f.line.Len(), served.IsInLine(), left.IsInLine(), waiting.IsInLine())
 	}
 }
+
+func TestLineMeasuresItsSpeedInRounds(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const places = 2
+		f := &fixture{t: t}
+		serve := func(after time.Duration) {
+			time.Sleep(after)
+			next, _ := f.line.Next(&f.broker, places)
+			f.line.Advance(next, places)
+		}
+
+		for _, step := range []struct {
+			name string
+			act  func()
+			want time.Duration // for each call
+		}{
+			{"a guess from the latency", func() { f.addOthers(7) }, 50 * ms},
+			{"half a round", func() { serve(20 * ms) }, 50 * ms},
+			{"the first round", func() { serve(20 * ms) }, 20 * ms},
+			{"a slow round, so far", func() { serve(160 * ms) }, 80 * ms},
+			{"the average of both", func() { serve(0) }, 50 * ms},
+			{"a quick round", func() { serve(0); serve(20 * ms) }, 30 * ms},
+			{"a new line", func() { serve(0); time.Sleep(time.Hour); f.addOthers(3) }, 50 * ms},
+			{"half of its first round", func() { serve(20 * ms) }, 50 * ms},
+		} {
+			step.act()
+
+			if got := f.line.timeToServe(time.Now(), 100*ms, places) / time.Duration(f.line.Len()); got != step.want {
+				t.Errorf("%s: got %v for each call, want %v", step.name, got, step.want)
+			}
+		}
+	})
+}

@@ -41,6 +41,7 @@ func TestAll(t *testing.T) {
 	}{
 		"one page":                {pages: map[string]string{"": "a0 b0"}, want: "a0 b0"},
 		"a topic on two pages":    {pages: map[string]string{"": "a0 >a1", "a1": "a1 >b0", "b0": "b0"}, want: "a0 a1 b0"},
+		"a topic on three pages":  {pages: map[string]string{"": "a0 >a1", "a1": "a1 >a2", "a2": "a2"}, want: "a0 a1 a2"},
 		"a topic that disappears": {pages: map[string]string{"": "a0 >a1", "a1": "a! b0"}, want: "a! b0", wantErr: "UNKNOWN_TOPIC"},
 		"a cursor that stays":     {pages: map[string]string{"": "a0 >a1", "a1": ">a1"}, wantErr: "does not advance past a-1"},
 		"a cursor that goes back": {pages: map[string]string{"": "a0 >b0", "b0": ">a1"}, wantErr: "does not advance past b-0"},

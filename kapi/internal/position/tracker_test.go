@@ -131,6 +131,7 @@ func TestTracker(t *testing.T) {
 		"the log was truncated to 0":   {hasRead, {1, 4, 10, []exchange{{request: check, emptied: true}}, lost}},
 		"the offset is out of range":   {hasRead, {1, 4, 10, []exchange{{request: check, err: lost}}, lost}},
 		"a bound in a truncated log":   {hasWaited, {1, 4, 10, []exchange{{request: check, diverges: 9}}, lost}},
+		"a bound at a former leader":   {hasWaited, {1, 4, 10, []exchange{{request: check, err: notLeader}}, notLeader}},
 		"a bound that the log lacks":   {hasWaited, {1, 4, 10, []exchange{{request: check, diverges: 10}, next}, nil}},
 		"a bound in a log of messages": {hasWaited, {1, 4, 10, []exchange{{request: check, err: lost}, next}, nil}},
 		"a compacted log": {
@@ -140,6 +141,18 @@ func TestTracker(t *testing.T) {
 		"a log with the same epoch before the offset": {
 			hasRead,
 			{1, 4, 10, []exchange{{request: check, diverges: 10}, {request: "9", records: batchOf(9, 10, 3)}, next}, nil},
+		},
+		"a log that fails to return the proof": {
+			hasRead,
+			{1, 4, 10, []exchange{{request: check, diverges: 10}, {request: "9", err: notLeader}}, notLeader},
+		},
+		"a log that ends after the proof": {
+			hasRead,
+			{1, 4, 10, []exchange{{request: check, diverges: 10}, {request: "9", err: lost}, {request: "10"}, {request: "end", watermark: 10}}, nil},
+		},
+		"a log that fails after the proof": {
+			hasRead,
+			{1, 4, 10, []exchange{{request: check, diverges: 10}, {request: "9", err: lost}, {request: "10", err: notLeader}}, notLeader},
 		},
 		"a restored log": {
 			hasRead,

@@ -79,3 +79,46 @@ func TestFirstBatch(t *testing.T) {
 		})
 	}
 }
+
+func TestWhichBatchesNeedNumbers(t *testing.T) {
+	for name, test := range map[string]struct {
+		producerID  int64
+		leaderEpoch int32
+		attributes  byte
+		want        bool
+	}{
+		"without a producer":    {producerID: -1, leaderEpoch: -1, want: true},
+		"built for producer 0":  {producerID: 0, leaderEpoch: -1},
+		"fetched in epoch 0":    {producerID: 7, leaderEpoch: 0, want: true},
+		"part of a transaction": {producerID: 7, leaderEpoch: 0, attributes: 0x10},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := Batch(batches.One(0, -1, "a pear"))
+			binary.BigEndian.PutUint32(b[12:], uint32(test.leaderEpoch))
+			b[22] = test.attributes
+			binary.BigEndian.PutUint64(b[43:], uint64(test.producerID))
+
+			if got := b.NeedsNumbers(); got != test.want {
+				t.Errorf("got %v, want %v", got, test.want)
+			}
+		})
+	}
+}
+
+func TestWhichBatchesAreComplete(t *testing.T) {
+	whole := batches.One(0, -1, "a pear")
+	tooShort, laterFormat := bytes.Clone(whole), bytes.Clone(whole)
+	binary.BigEndian.PutUint32(tooShort[8:], 48)
+	laterFormat[16] = 3
+
+	for name, data := range map[string]Batch{
+		"whole":                      whole,
+		"cut off":                    whole[:len(whole)-1],
+		"a length within the header": tooShort,
+		"a later format":             laterFormat,
+	} {
+		if got := data.IsComplete(); got != (name == "whole") {
+			t.Errorf("%s: got %v", name, got)
+		}
+	}
+}

@@ -13,6 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/kgen-go/kgen/kapi/internal/apis"
 	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
 )
 
 // play runs a script against a cache with one route, and returns what each call got. A call that looks
@@ -257,4 +258,98 @@ func TestMissesThatFailTheRoutes(t *testing.T) {
 			}
 		})
 	}
+}
+
+// The answer is outranked, but it shows that lookups work, and which broker has stale metadata.
+func TestOutrankedAnswerCountsAsTheLastLookup(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var cache Cache
+		key, stale := LeaderKey("t", 0), answer("b6t")
+		stale.Source = "stale"
+		cache.Reconcile(map[Key]Route{key: answer("a7t")})
+		cache.MarkAllSuspect()
+		cache.Resolve(t.Context(), key, hang)
+		cache.Reconcile(map[Key]Route{key: stale})
+		cache.MarkAllSuspect()
+		start := time.Now()
+
+		got := cache.Resolve(t.Context(), key, hang)
+
+		if took := time.Since(start); took != time.Second || got.Addr != "a" || got.Source != "stale" {
+			t.Errorf("got %+v after %v, want the address a and the source stale after 1s", got, took)
+		}
+	})
+}
+
+func TestRefreshHasNoFallbackInAnotherCallsError(t *testing.T) {
+	var cache Cache
+	key := LeaderKey("t", 0)
+	cache.Reconcile(map[Key]Route{key: answer("a7")})
+	cache.MarkAllSuspect()
+
+	got := cache.Resolve(t.Context(), key, func(context.Context, []Key, string) (map[Key]Route, error) {
+		cache.Reset()
+		cache.Reconcile(map[Key]Route{key: answer("unknown")})
+		return nil, io.EOF
+	})
+
+	if got.Err != io.EOF {
+		t.Errorf("got %+v, want the error of the lookup", got)
+	}
+}
+
+// The lookup has an entry for the key, as FindCoordinator has after a lost connection.
+func TestUnansweredEntryDoesNotFailARoute(t *testing.T) {
+	var cache Cache
+	key := LeaderKey("t", 0)
+	cache.Reconcile(map[Key]Route{key: answer("a7")})
+
+	cache.Reconcile(map[Key]Route{key: {Err: io.EOF, Epoch: NoEpoch}})
+
+	if got, fresh := cache.getOrClaim(key, time.Now()); !fresh || got.Addr != "a" {
+		t.Errorf("got %+v, which is fresh: %v; want the fresh address a", got, fresh)
+	}
+}
+
+func TestNamesListsEachTopicOnce(t *testing.T) {
+	got := Names([]Key{LeaderKey("t", 0), LeaderKey("u", 0), LeaderKey("t", 1)})
+
+	if want := []string{"t", "u"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestUnknownIDsDifferFromNone(t *testing.T) {
+	for pair, want := range map[[2]string]bool{{"a", "b"}: true, {"a", "a"}: false, {"a", ""}: false, {"", "b"}: false} {
+		var ids [2]kwire.UUID
+		copy(ids[0][:], pair[0])
+		copy(ids[1][:], pair[1])
+
+		if topics, clusters := AreDifferentTopics(ids[0], ids[1]), AreDifferentClusters(pair[0], pair[1]); topics != want || clusters != want {
+			t.Errorf("%q differ as topics: %v, and as clusters: %v; want %v", pair, topics, clusters, want)
+		}
+	}
+}
+
+func TestOutrankedAnswerDoesNotDeferARefresh(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var cache Cache
+		key := LeaderKey("t", 0)
+		cache.Reconcile(map[Key]Route{key: answer("a7t")})
+		time.Sleep(4 * time.Minute)
+
+		cache.Reconcile(map[Key]Route{key: answer("b6t")}) // from the lookup of another partition
+
+		if _, fresh := cache.getOrClaim(key, time.Now().Add(time.Minute)); fresh {
+			t.Error("the route is still fresh after five minutes")
+		}
+	})
+}
+
+func TestTransactionCoordinatorDoesNotAge(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		if got := play(t, Key{Target: apis.TransactionCoordinator, Name: "x"}, "a 1h b"); got != "?a a" {
+			t.Errorf("got %s, want ?a a", got)
+		}
+	})
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"strings"
 	"testing"
@@ -44,6 +45,9 @@ func (c *fakeConn) InitProducerID(context.Context) (*kafka.InitProducerIdRespons
 }
 
 func (c *fakeConn) DescribeTopic(context.Context, string) (*kafka.MetadataResponse, error) {
+	if c.broken {
+		return nil, fault.ErrBroken
+	}
 	if c.describeErr != nil {
 		return nil, c.describeErr
 	}
@@ -74,6 +78,7 @@ func play(t *testing.T, script string) string {
 		"recreated": {nextID: 30, clusterID: "c", topicID: kwire.UUID{2}},
 		"foreign":   {nextID: 40, clusterID: "other"},
 		"lagging":   {nextID: 50, clusterID: "c", topicCode: kerror.UnknownTopicOrPartition},
+		"electing":  {nextID: 90, clusterID: "c", topicID: kwire.UUID{1}, topicCode: kerror.LeaderNotAvailable},
 		"old":       {nextID: 60, clusterID: "c"},
 		"failing":   {describeErr: io.EOF},
 		"mute":      {nextID: 70, describeErr: kwire.ErrUnsupportedVersion},
@@ -167,8 +172,11 @@ func TestCall(t *testing.T) {
 		"a batch that was not sent":       {"number to:same send ok to:first send", "7/0/0 20/0/0 7/1/0"},
 		"an address of another cluster":   {"send to:foreign send send to:same send", "7/0/0 refused refused 7/0/0"},
 
-		"a cluster that shows no ID": {"send to:mute send", "7/0/0 refused"},
-		"a cluster that has no ID":   {"route:anonymous send to:failing send", "7/0/0 7/0/0"},
+		"a cluster that shows no ID":  {"send to:mute send", "7/0/0 refused"},
+		"a cluster that fails to say": {"send to:failing send to:same send", "7/0/0 refused 7/0/0"},
+		"a cluster shows its ID once": {"send to:same send break send", "7/0/0 7/0/0 7/0/0"},
+		"a topic shows its ID once":   {"send fail to:same send fail break send", "7/0/0 7/1/0 7/2/0"},
+		"a cluster that has no ID":    {"route:anonymous send to:failing send", "7/0/0 7/0/0"},
 
 		"a recreated topic":                  {"send route:recreated send", "7/0/0 7/1/0"},
 		"a recreated topic, by name":         {"v12 send route:recreated send", "7/0/0 7/0/0"},
@@ -187,6 +195,13 @@ func TestCall(t *testing.T) {
 		"a duplicate of another's batch":  {"send duplicate", "7/0/0 error"},
 		"a duplicate of the call's batch": {"send send duplicate", "7/0/0 7/0/0 stored"},
 
+		"new numbers count their own sends":   {"send epoch send epoch send duplicate", "7/0/0 retry 7/1/0 retry 7/2/0 error"},
+		"new numbers forget a send by name":   {"v12 send epoch v13 send route:recreated send", "7/0/0 retry 7/1/0 7/2/0"},
+		"a topic is recreated only once":      {"send route:recreated send send", "7/0/0 7/1/0 7/1/0"},
+		"new numbers have their own cluster":  {"number route:foreign to:foreign send to:same send", "7/0/0 40/0/0 refused"},
+		"refused numbers serve the next call": {"send denied send ok send", "7/0/0 again -1/-1/-1 7/1/0"},
+		"a first batch that is out of order":  {"send order", "7/0/0 error"},
+
 		"a fence":                            {"send ok send fail send ok send", "7/0/0 7/0/10 7/1/0 7/1/10"},
 		"a fence on another connection":      {"send fail to:same send", "7/0/0 7/1/0"},
 		"a fence is taken once":              {"send fail to:same send overlap send", "7/0/0 7/1/0 20/0/0"},
@@ -197,10 +212,16 @@ func TestCall(t *testing.T) {
 		"a fence outlasts a lagging broker":  {"send fail to:lagging send fail to:same send", "7/0/0 refused 7/1/0"},
 		"a fence outlasts a lost connection": {"send fail to:failing send fail to:same send", "7/0/0 refused 7/1/0"},
 		"no fence without Metadata":          {"send fail to:mute send", "7/0/0 70/0/0"},
+		"a fence at a leaderless topic":      {"send fail to:electing send", "7/0/0 7/1/0"},
 		"a refused fence is dropped":         {"send fail send fenced send", "7/0/0 7/1/0 again 8/0/0"},
 		"a fence in an outdated epoch":       {"send fail send epoch send", "7/0/0 7/1/0 again 8/0/0"},
 		"a repeated batch keeps its fence":   {"send fail send send fenced", "7/0/0 7/1/0 7/1/0 error"},
 		"a series of its own is no fence":    {"send fenced", "7/0/0 error"},
+		"the numbers after a fence are none": {"send fail send fenced send fenced", "7/0/0 7/1/0 again 8/0/0 error"},
+		"a fence with a forgotten ID":        {"send fail send unknown send", "7/0/0 7/1/0 again 8/0/0"},
+		"a fence that is out of order":       {"send fail send order send", "7/0/0 7/1/0 again 8/0/0"},
+		"a fence outlasts other errors":      {"send fail send EOF send", "7/0/0 7/1/0 retry 7/1/0"},
+		"a fence on its own connection":      {"route:old send fail send fenced", "7/0/0 7/1/0 again"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if got := play(t, test.script); got != test.want {
@@ -243,4 +264,52 @@ func TestRefusalPausesRequestsForIDs(t *testing.T) {
 			}
 		}
 	})
+}
+
+// Otherwise each retry would return to the broker that cannot take the batch.
+func TestBrokerThatCannotTakeTheNumbersLosesItsRoutes(t *testing.T) {
+	for name, test := range map[string]struct {
+		next    *fakeConn
+		isFence bool
+	}{
+		"another cluster":  {next: &fakeConn{clusterID: "other"}},
+		"a lagging broker": {next: &fakeConn{clusterID: "c", topicCode: kerror.UnknownTopicOrPartition}, isFence: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			key, fences, cache := routes.LeaderKey("t", 0), new(Fences), new(routes.Cache)
+			leader := routes.Route{Addr: "a", Source: "a", ClusterID: "c", TopicID: kwire.UUID{1}}
+			cache.Reconcile(map[routes.Key]routes.Route{key: leader})
+			call := NewCall(fences, cache, key)
+			call.NumbersOn(t.Context(), new(fakeConn), leader)
+			call.Sent(13)
+			if test.isFence {
+				call.Fail()
+				call = NewCall(fences, cache, key)
+			}
+
+			_, err := call.NumbersOn(t.Context(), test.next, leader)
+
+			next := cache.Resolve(t.Context(), key, func(context.Context, []routes.Key, string) (map[routes.Key]routes.Route, error) {
+				return nil, io.EOF
+			})
+			if err == nil || !strings.HasPrefix(err.Error(), "t-0: ") || next.Err != io.EOF {
+				t.Errorf("got the error %v and then the route %+v, want an error and a lookup", err, next)
+			}
+		})
+	}
+}
+
+// The broker may have the batch, so the next one must not get the same numbers.
+func TestSeriesInItsLastEpochLeavesNoFence(t *testing.T) {
+	fences, conn := new(Fences), new(fakeConn)
+	call := NewCall(fences, new(routes.Cache), routes.LeaderKey("t", 0))
+	call.NumbersOn(t.Context(), conn, routes.Route{})
+	call.series.next.Epoch = math.MaxInt16
+	call.Sent(13)
+
+	call.Fail()
+
+	if f, found := fences.take(call.key); found {
+		t.Errorf("the next call would repeat %+v", f.series.next)
+	}
 }

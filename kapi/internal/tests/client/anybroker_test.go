@@ -2,7 +2,9 @@ package client_test
 
 import (
 	"context"
+	"io"
 	"net"
+	"os"
 	"slices"
 	"sync/atomic"
 	"testing"
@@ -275,6 +277,79 @@ func TestAnyBrokerRequestFindsBrokerWithAPI(t *testing.T) {
 	}
 }
 
+func TestBrokerWithoutTheAPIGetsItsPlaceBack(t *testing.T) {
+	simulate(t, 2, func(t *testing.T, sim *simulation) {
+		handleSimulated(sim, 1, func(*simulatedRequest, *kafka.DescribeAclsRequest, *kafka.DescribeAclsResponse) error { return nil })
+		c := sim.connectLimited(1, false)
+		mustCall(t, c, callEveryBroker)
+
+		WantError(t, ErrOf(kapi.Ask(t.Context(), c, describeAllACLs())), nil)
+
+		mustCall(t, c, callHeartbeat)
+	})
+}
+
+func TestRetryOfItemsLeavesBrokerThatRejectsThem(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := newNetwork()
+		on(n, func(node int32, _ *kafka.DescribeConfigsRequest, _ *kafka.DescribeConfigsResponse) error {
+			if node == 0 {
+				return kerror.RequestTimedOut.Err()
+			}
+			return nil
+		})
+		req := &kafka.DescribeConfigsRequest{Resources: []kafka.DescribeConfigsRequestResource{{ResourceType: 2, ResourceName: "t"}}}
+
+		WantError(t, ErrOf(kapi.Ask(t.Context(), n.connect(t, 0), req)), nil)
+	})
+}
+
+// Unlike a disconnect, silence suggests that the address itself is dead.
+func TestSilentAliasLosesItsPlace(t *testing.T) {
+	simulate(t, 2, func(t *testing.T, sim *simulation) {
+		c := sim.connect("balancer:0")
+		mustCall(t, c, callMetadata)
+		sim.update(func() { sim.brokers[1].frozen = true })
+		WantError(t, within(time.Minute, c, callMetadata), os.ErrDeadlineExceeded)
+
+		WantError(t, within(time.Second, c, callMetadata), nil)
+	})
+}
+
+func TestAnyReturnsToBootstrapServerIfAnAddressHasChangedHands(t *testing.T) {
+	simulate(t, 2, func(t *testing.T, sim *simulation) {
+		c := sim.connect("memory:0")
+		mustCall(t, c, callMetadata)
+		c.Close()
+		sim.update(func() { sim.brokers[0].refusing = true })
+		mustCall(t, c, callMetadata) // so broker 1 is preferred
+		c.Close()
+		sim.update(func() { sim.brokers[0].refusing = false })
+		sim.giveAway(1)
+
+		WantError(t, within(time.Minute, c, callAny), nil)
+	})
+}
+
+func TestAskMovesNoReplicasIfItCannotCountTheBrokers(t *testing.T) {
+	n := newNetwork()
+	n.onLookup = func() error { return ErrHangUp }
+	on(n, func(int32, *kafka.AlterReplicaLogDirsRequest, *kafka.AlterReplicaLogDirsResponse) error { return nil })
+
+	_, err := kapi.Ask(t.Context(), n.connect(t, 0), kafka.NewAlterReplicaLogDirsRequest())
+
+	WantError(t, err, io.EOF)
+}
+
+func TestAskDoesNotChooseBetweenTwoBrokersThatMoveReplicas(t *testing.T) {
+	simulate(t, 2, func(t *testing.T, sim *simulation) {
+		c := sim.connect("memory:0", "memory:1")
+		move := kafka.NewAlterReplicaLogDirsRequest()
+
+		WantErrorText(t, ErrOf(kapi.Ask(t.Context(), c, move)), "use Cluster.Broker")
+	})
+}
+
 func TestAskDoesNotGuessWhichBrokerMovesReplicas(t *testing.T) {
 	var moves atomic.Int32
 	move := func(*Header, *kafka.AlterReplicaLogDirsRequest, *kafka.AlterReplicaLogDirsResponse) error {
@@ -338,4 +413,32 @@ func (n *network) leave(t *testing.T, c *kapi.Cluster, node int32) {
 	if Must(c.Metadata(t.Context())); n.connsTo(node) > 0 {
 		t.Fatalf("the cluster has returned to broker %d", node)
 	}
+}
+
+// Broker 0 is starting again. Its metadata must not replace the known brokers, or bring the next call back to it.
+func TestMetadataWithoutBrokersLeadsToAnotherBroker(t *testing.T) {
+	simulate(t, 2, func(t *testing.T, sim *simulation) {
+		c := sim.connect("memory:0")
+		mustCall(t, c, callMetadata)
+		sim.update(func() {
+			sim.brokers[0].unlisted, sim.brokers[1].unlisted = true, true
+			sim.brokers[1].isolated = true // so only it lists brokers
+		})
+		mustCall(t, c, callMetadata)
+
+		wantCount(t, "brokers", len(Must(c.Metadata(t.Context())).Brokers), 2)
+	})
+}
+
+func TestAskForMetadataTellsWhichClusterToExpect(t *testing.T) {
+	simulate(t, 1, func(t *testing.T, sim *simulation) {
+		c := sim.connect("memory:0")
+		Must(kapi.Ask(t.Context(), c, kafka.NewMetadataRequest()))
+		sim.giveAway(0)
+		time.Sleep(time.Second)
+
+		WantError(t, ErrOf(c.Any(t.Context())), nil)
+
+		wantCount(t, "dials, of which the second was turned away", sim.count(keyDial), 3)
+	})
 }

@@ -2,6 +2,7 @@ package client_test
 
 import (
 	"errors"
+	"io"
 	"sync/atomic"
 	"testing"
 
@@ -249,4 +250,10 @@ func TestAskFindsLeaderByTopicID(t *testing.T) {
 	_, err := ask(topicids.DeleteRecordsRequestTopic{TopicId: unknown})
 	WantError(t, err, kerror.UnknownTopicId.Err())
 	WantErrorText(t, err, unknown.String()+"-0")
+
+	n.onLookup = func() error { return ErrHangUp }
+	before := n.lookups.Load()
+	_, err = ask(topicids.DeleteRecordsRequestTopic{TopicId: unknown}, topicids.DeleteRecordsRequestTopic{Name: "c"})
+	WantError(t, err, io.EOF)
+	wantCount(t, "attempts at the lookup by ID, which ends the call", int(n.lookups.Load()-before), 4)
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi"
 	. "github.com/kgen-go/kgen/kapi/internal/tests/kapitest"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
@@ -177,4 +178,34 @@ func TestErrorCodesNameThePartition(t *testing.T) {
 	if _, err := c.Reader("t", 2).Fetch(canceled, 0); err != context.Canceled {
 		t.Errorf("Fetch with a canceled context: got error %v, want context.Canceled itself", err)
 	}
+}
+
+func TestOffsetsNamesItsPartitionAndTheLeaderEpoch(t *testing.T) {
+	simulate(t, 2, func(t *testing.T, sim *simulation) {
+		sim.spread = true
+		handleSimulated(sim, 1, func(_ *simulatedRequest, req *kafka.ListOffsetsRequest, resp *kafka.ListOffsetsResponse) error {
+			if p := req.Topics[0].Partitions[0]; req.Topics[0].Name != "t" || p.PartitionIndex != 1 || p.CurrentLeaderEpoch != 0 {
+				t.Errorf("got %v, want t-1 in epoch 0", kapi.Log(req))
+			}
+			resp.Topics[0].Partitions[0].Offset = 5
+			return nil
+		})
+
+		_, _, err := sim.connect("memory:0").Offsets(t.Context(), "t", 1)
+
+		WantError(t, err, nil)
+	})
+}
+
+func TestOffsetsRefusesAnEndBeforeTheStart(t *testing.T) {
+	n, next := newNetwork(), int64(6)
+	on(n, func(_ int32, _ *kafka.ListOffsetsRequest, resp *kafka.ListOffsetsResponse) error {
+		next--
+		resp.Topics[0].Partitions[0].Offset = next
+		return nil
+	})
+
+	_, _, err := n.connect(t, 0).Offsets(t.Context(), "t", 0)
+
+	WantErrorText(t, err, "the start 5 and the end 4")
 }

@@ -437,3 +437,43 @@ func TestObserverPanicAfterCancellationIsLogged(t *testing.T) {
 		})
 	}
 }
+
+// Otherwise a stream of heartbeats could starve the call that needs the connection for itself.
+func TestPipelinedCallDoesNotPassTheLine(t *testing.T) {
+	simulate(t, 1, func(t *testing.T, sim *simulation) {
+		c := sim.connectDistant(1)
+		mustCall(t, c, callMetadata)
+		occupy(c, callHeartbeat)
+		occupy(c, callMetadata)
+
+		wantTook(t, 3*(transit+roundTrip), func() { mustCall(t, c, callHeartbeat) })
+	})
+}
+
+// The broker reads nothing from a muted connection, so the request would time out there.
+func TestMutedConnDelaysCallUnderAnotherQuota(t *testing.T) {
+	simulate(t, 1, func(t *testing.T, sim *simulation) {
+		c := sim.connectLimited(1, false)
+		c.Timeout = time.Second
+		conn := Must(c.Any(t.Context()))
+		sim.update(func() { sim.throttle = time.Minute })
+		Must(kapi.Do(conn, create))
+
+		wantTook(t, time.Minute+roundTrip, func() { WantError(t, within(time.Hour, c, callOn(conn)), nil) })
+	})
+}
+
+func TestCallThatWaitsForItsTurnLeavesUnsent(t *testing.T) {
+	simulate(t, 1, func(t *testing.T, sim *simulation) {
+		c := sim.connectLimited(1, false)
+		call := callOn(Must(c.Any(t.Context())))
+		sim.respondAfter(kafka.KeyHeartbeat, 10*time.Second)
+		occupy(c, call)
+		before := sim.count(kafka.KeyHeartbeat)
+
+		wantTook(t, time.Second, func() { WantError(t, within(time.Second, c, call), context.DeadlineExceeded) })
+
+		mustCall(t, c, call)
+		wantCount(t, "further requests", sim.count(kafka.KeyHeartbeat)-before, 1)
+	})
+}

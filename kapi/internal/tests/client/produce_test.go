@@ -441,3 +441,54 @@ func TestResultForAnotherPartitionIsAnError(t *testing.T) {
 		})
 	}
 }
+
+// The batch has reached no broker before, so the duplicate is not the call's.
+func TestUnsentAttemptMakesNoDuplicateAnAcknowledgment(t *testing.T) {
+	duplicate := kerror.DuplicateSequenceNumber.Err()
+	l := newFakeLeader()
+	l.afterStore = []error{nil, duplicate}
+	c := l.connect(t, 0)
+	produceValues(t, c, "a")
+	l.onWrite = failOnce(1)
+
+	_, err := c.Produce(t.Context(), "t", 0, batchOfValues("b"))
+
+	WantError(t, err, duplicate)
+}
+
+// addResult adds a result for another partition, or another topic.
+func addResult[T, P any](topics *[]T, partitions *[]P, isTopic bool, extra P) {
+	if isTopic {
+		kwire.Add(topics)
+	} else {
+		*partitions = append(*partitions, extra)
+	}
+}
+
+func TestResponseWithASecondResultIsAnError(t *testing.T) {
+	for name, isTopic := range map[string]bool{"topic": true, "partition": false} {
+		t.Run(name, func(t *testing.T) {
+			n := newNetwork()
+			on(n, func(_ int32, _ *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+				addResult(&resp.Responses, &resp.Responses[0].PartitionResponses, isTopic, kafka.ProduceResponsePartitionProduceResponse{Index: 1})
+				return nil
+			})
+			on(n, func(_ int32, _ *kafka.FetchRequest, resp *kafka.FetchResponse) error {
+				addResult(&resp.Responses, &resp.Responses[0].Partitions, isTopic, kafka.FetchResponsePartitionData{PartitionIndex: 1})
+				return nil
+			})
+			on(n, func(_ int32, _ *kafka.ListOffsetsRequest, resp *kafka.ListOffsetsResponse) error {
+				addResult(&resp.Topics, &resp.Topics[0].Partitions, isTopic, kafka.ListOffsetsResponsePartitionResponse{PartitionIndex: 1})
+				return nil
+			})
+			c := n.connect(t, 0)
+
+			_, _, offsetsErr := c.Offsets(t.Context(), "t", 0)
+			err := errors.Join(offsetsErr, callProduce(t.Context(), c), callFetch(t.Context(), c))
+
+			for _, api := range []string{"ListOffsets", "Produce", "Fetch"} {
+				WantErrorText(t, err, api+"Response does not contain partition t-0")
+			}
+		})
+	}
+}

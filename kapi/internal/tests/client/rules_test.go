@@ -77,6 +77,7 @@ func TestHarmfulDefaultsAreFilledIn(t *testing.T) {
 			`"Topics": [{` + someTopicID + `, "Partitions": [{"PartitionMaxBytes": 5}, {"Partition": 1, "PartitionMaxBytes": 1048576}]}]`,
 		},
 		{"ShareFetch", `"MaxRecords": 500`, `"MaxRecords": 500, "BatchSize": 500`},
+		{"ShareFetch", `"MaxRecords": 500, "BatchSize": 5`, `"MaxRecords": 500, "BatchSize": 5`},
 		{"ShareFetch", `"IsRenewAck": true`, `"IsRenewAck": true`},
 		{"ListOffsets", ``, `"ReplicaId": -1`},
 		{"ListOffsets", `"ReplicaId": -2`, `"ReplicaId": -2`},
@@ -89,9 +90,16 @@ func TestHarmfulDefaultsAreFilledIn(t *testing.T) {
 			`"Topics": [{"Name": "t", "Assignments": null}, {"Name": "u", "Assignments": [{"BrokerIds": [1]}]}], "TimeoutMs": 27000`,
 		},
 		{"JoinGroup", `"SessionTimeoutMs": 9`, `"SessionTimeoutMs": 9, "RebalanceTimeoutMs": 9`},
+		{"JoinGroup", `"SessionTimeoutMs": 9, "RebalanceTimeoutMs": 0`, `"SessionTimeoutMs": 9, "RebalanceTimeoutMs": 9`},
 		{"ApiVersions", `"ClientSoftwareName": "app"`, `"ClientSoftwareName": "app", "ClientSoftwareVersion": "1"`},
 		{"ApiVersions", `"ClientSoftwareVersion": "2"`, `"ClientSoftwareName": "kgen", "ClientSoftwareVersion": "2"`},
 		{"CreateDelegationToken", `"OwnerPrincipalName": "ann"`, `"OwnerPrincipalName": "ann", "OwnerPrincipalType": "User"`},
+		{"CreateDelegationToken", ``, ``},
+		{
+			"CreateDelegationToken",
+			`"OwnerPrincipalName": "ann", "OwnerPrincipalType": "Group"`,
+			`"OwnerPrincipalName": "ann", "OwnerPrincipalType": "Group"`,
+		},
 	} {
 		t.Run(test.api, func(t *testing.T) {
 			r := recordRequests(test.api)
@@ -132,6 +140,7 @@ func TestHarmfulValuesAreRefused(t *testing.T) {
 		{"Produce", `"TopicData": [{"Name": "t", "PartitionData": [` + first + `]}, {"Name": "t", ` + someTopicID + `, "PartitionData": [` + first + `]}]`, "listed twice"},
 		{"Produce", `"TopicData": [{` + someTopicID + `, "PartitionData": [` + first + `]}, {"Name": "t", ` + someTopicID + `, "PartitionData": [` + first + `]}]`, "listed twice"},
 		{"Produce", `"Acks": 1, "TopicData": [{"Name": "t", "PartitionData": [` + first + `, ` + second + `]}, {"Name": "u", "PartitionData": [` + first + `]}]`, ""},
+		{"Produce", `"TopicData": [{"Name": "t", "PartitionData": [` + first + `, ` + first + `]}]`, "listed twice"},
 		{"Produce", `"TopicData": [{"Name": "t", "PartitionData": [{"Records": null}]}]`, "Records: Kafka never responds to nil"},
 		{"Fetch", `"ReplicaId": 0`, "FetchRequest: ReplicaId: 0 acknowledges records on behalf of broker 0"},
 		{"Fetch", `"ReplicaState": {"ReplicaId": 0, "ReplicaEpoch": 1}`, ""},
@@ -143,6 +152,7 @@ func TestHarmfulValuesAreRefused(t *testing.T) {
 		{"OffsetFetch", `"Groups": [{"GroupId": "g0", "Topics": null}]`, ""},
 		{"JoinGroup", `"ProtocolType": "consumer", "Protocols": [{"Metadata": ` + bare + `}]`, "kwire.AppendVersioned"},
 		{"JoinGroup", `"ProtocolType": "consumer", "Protocols": [{"Metadata": ` + versioned + `}]`, ""},
+		{"JoinGroup", `"ProtocolType": "consumer", "Protocols": [{"Metadata": "AAA="}]`, ""},
 		{"JoinGroup", `"ProtocolType": "connect", "Protocols": [{"Metadata": ` + bare + `}]`, ""},
 		{"SyncGroup", `"ProtocolType": "consumer", "Assignments": [{"Assignment": ` + bare + `}]`, "kwire.AppendVersioned"},
 		{"CreateAcls", `"Creations": [{"ResourceType": 2, "ResourcePatternType": 3, "PermissionType": 3}]`, "Creations.Operation: 0 means UNKNOWN"},

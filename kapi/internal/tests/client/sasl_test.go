@@ -569,3 +569,31 @@ func TestConnectCopiesExtensions(t *testing.T) {
 		t.Errorf("the second connection sent %q, want %q", second, first)
 	}
 }
+
+// Each session is due for renewal as soon as it begins.
+func TestCallRenewsOnlyOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		config, messages := acceptAnyone(plainSASL, 1)
+		config.Observe = func(context.Context, kapi.RequestStats) { time.Sleep(time.Second) }
+		conn := Must(config.Open(t.Context(), "memory:0"))
+		defer conn.Close()
+		time.Sleep(time.Second)
+
+		WantError(t, ErrOf(kapi.Do(conn, kafka.NewMetadataRequest())), nil)
+
+		wantCount(t, "logins", len(messages), 2)
+	})
+}
+
+func TestExchangeWithoutMechanismIsNotIgnored(t *testing.T) {
+	config, _ := acceptAnyone(kapi.SASL{
+		Exchange: func(context.Context, string, func([]byte) ([]byte, error)) error { return io.ErrNoProgress },
+	}, 0)
+
+	conn, err := config.Open(t.Context(), "memory:0")
+
+	if err == nil {
+		conn.Close()
+		t.Error("the connection was opened without a login")
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"net"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/testing/hextest"
@@ -116,4 +117,18 @@ func TestSettingsApplyToReusedSharedConn(t *testing.T) {
 	if got := Must(Must(c.Any(t.Context())).Version(kafka.NewMetadataRequest())); got != 4 {
 		t.Errorf("got version %d, want 4", got)
 	}
+}
+
+// Its calls may be reading them.
+func TestSettingsDoNotChangeOnBusySharedConn(t *testing.T) {
+	simulate(t, 1, func(t *testing.T, sim *simulation) {
+		c := sim.connectLimited(1, false)
+		conn := Must(c.Any(t.Context()))
+		occupy(c, callOn(conn))
+		c.Timeout = time.Hour
+
+		if again := Must(c.Any(t.Context())); again != conn || conn.Timeout != 0 {
+			t.Errorf("got the same connection: %v, with the timeout %v; want it unchanged", again == conn, conn.Timeout)
+		}
+	})
 }
