@@ -7,6 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi/internal/apis"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
@@ -145,5 +146,34 @@ func TestExcess(t *testing.T) {
 				t.Errorf("got %v, want %v", err, test.want)
 			}
 		})
+	}
+}
+
+func TestOtherAPIsLeaveTheFetchSession(t *testing.T) {
+	call := newCall(Scope{Prefix: "red."}, kafka.KeyHeartbeat, 4)
+	call.Session.id = 7
+
+	call.ToBroker(new(kafka.RequestHeader), kafka.NewHeartbeatRequest())
+	call.ToClient(kafka.NewHeartbeatResponse())
+
+	if call.Session.id != 7 {
+		t.Errorf("the connection has the session %d, want 7", call.Session.id)
+	}
+}
+
+// The handler may share its response.
+func TestUnknownTagsAreDroppedFromACopyUnlessTheAPIIsPrivate(t *testing.T) {
+	for key, keepsTags := range map[kafka.Key]bool{kafka.KeyHeartbeat: false, apis.PrivateKey: true} {
+		call, req, whole := newCall(Scope{Allow: allButSecret}, key, 4), &kafka.HeartbeatRequest{GroupId: "g"}, kafka.NewHeartbeatResponse()
+		req.UnknownTags.Set(100, []byte("x"))
+		whole.UnknownTags.Set(100, []byte("x"))
+
+		call.ToBroker(new(kafka.RequestHeader), req)
+		resp, _ := call.ToClient(whole)
+
+		got := []bool{!req.UnknownTags.IsEmpty(), !resp.(*kafka.HeartbeatResponse).UnknownTags.IsEmpty(), !whole.UnknownTags.IsEmpty()}
+		if diff := cmp.Diff([]bool{keepsTags, keepsTags, true}, got); diff != "" {
+			t.Errorf("key %d: the request, the response and its original have the tag (-want +got):\n%s", key, diff)
+		}
 	}
 }

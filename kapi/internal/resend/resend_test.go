@@ -168,6 +168,17 @@ func TestReceiptDoesNotReplaceARefusal(t *testing.T) {
 	}
 }
 
+func TestBatchThatOnlyASharedIDAdmitsIsNotFollowed(t *testing.T) {
+	s := new(scene)
+	s.store(1, at(0, 0))
+	s.NoteIssued(Producer{7, 0}, false)
+	s.NoteIssued(Producer{7, 0}, false)
+
+	if batches := s.run(2, at(0, 0)); batches[0].isRunning {
+		t.Error("the table follows the batch")
+	}
+}
+
 func TestTryStartStartsAllOrNone(t *testing.T) {
 	s, other := new(scene), Batch{Source: Source{Producer: 8}, ID: at(0, 0)}
 	s.store(1, at(0, 0))

@@ -2,6 +2,7 @@ package sasl
 
 import (
 	"context"
+	"encoding/base64"
 	"errors"
 	"strings"
 	"testing"
@@ -189,5 +190,41 @@ func TestServerChecksTheProof(t *testing.T) {
 				t.Errorf("got the principal %q and the error %v, want %q", got, err, test.want)
 			}
 		})
+	}
+}
+
+// Each message has the right proof for its text, so only the check of that text can refuse it.
+func TestServerChecksTheLastMessage(t *testing.T) {
+	for name, test := range map[string]struct{ text, afterProof, want string }{
+		"valid":                     {text: "c=biws,r=ab", want: "user"},
+		"the client's nonce twice":  {text: "c=biws,r=aab", want: "user"},
+		"another nonce":             {text: "c=biws,r=ac"},
+		"another header":            {text: "c=eSws,r=ab"},
+		"no c=":                     {text: "biws,r=ab"},
+		"no r=":                     {text: "c=biws,ab"},
+		"something after the proof": {text: "c=biws,r=ab", afterProof: "!"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			step := scramServerSHA256(newServer(), "b")
+			challenge, _, _ := step("n,,n=user,r=a")
+			v, _ := verifierFor(pencil, SCRAM256)
+			clientKey, _, _ := v.hash.keys("pencil", v.salt, v.iterations)
+			proof := v.hash.mask(clientKey, v.storedKey, "n=user,r=a,"+challenge+","+test.text)
+
+			_, got, err := step(test.text + ",p=" + base64.StdEncoding.EncodeToString(proof) + test.afterProof)
+
+			if got != test.want {
+				t.Errorf("got the principal %q and the error %v, want %q", got, err, test.want)
+			}
+		})
+	}
+}
+
+func TestServerRefusesAShortProof(t *testing.T) {
+	step := scramServerSHA256(newServer(), "b")
+	step("n,,n=user,r=a")
+
+	if _, _, err := step("c=biws,r=ab,p=AAAA"); err != errMalformedToken {
+		t.Errorf("got %v, want %v", err, errMalformedToken)
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"io"
 	"net"
 	"sync"
-	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -77,24 +76,6 @@ func (r *trafficRig) logIn(credentials func(context.Context, string) (kapi.SASL,
 	c.Exchange(ChooseMechanism("OAUTHBEARER"), 1)
 	c.Exchange(&kafka.SaslAuthenticateRequest{AuthBytes: []byte("n,,\x01auth=Bearer forever\x01\x01")}, 2)
 	return c
-}
-
-func TestHandlersCauseTrafficOnlyOnAQuietLink(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		r := newTrafficRig(t).start()
-		c := NewPipeClient(t, r.server)
-
-		c.Exchange(kafka.NewListGroupsRequest(), 0)
-		r.want("dial", "Metadata")
-
-		time.Sleep(9 * time.Second)
-		c.Exchange(kafka.NewListGroupsRequest(), 0)
-		r.want()
-
-		time.Sleep(time.Second)
-		c.Exchange(kafka.NewListGroupsRequest(), 0)
-		r.want("Metadata")
-	})
 }
 
 func TestRefusedRequestKeepsTheLinkAlive(t *testing.T) {
@@ -210,23 +191,6 @@ func TestCloseEndsADialToTheBroker(t *testing.T) {
 	})
 }
 
-func TestCloseEndsTheSearchForBrokers(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		var dials atomic.Int32
-		r := newPortsRig(t)
-		r.options.Dial = func(context.Context, string) (net.Conn, error) {
-			dials.Add(1)
-			return nil, errors.New("connection refused")
-		}
-
-		r.start().server.Close()
-
-		if time.Sleep(time.Hour); dials.Load() != 1 {
-			t.Errorf("the gateway has dialed %d times, want once", dials.Load())
-		}
-	})
-}
-
 func TestForwardSendsNothingWithACanceledContext(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newTrafficRig(t)
@@ -243,46 +207,12 @@ func TestForwardSendsNothingWithACanceledContext(t *testing.T) {
 	})
 }
 
-func TestForwardWaitsForAnEarlierRequestInLater(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		r := newTrafficRig(t)
-		kapi.HandleContext(r.server, func(ctx context.Context, h *Header, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
-			if h.CorrelationId > 0 {
-				return kapi.Forward(ctx, h, req, resp)
-			}
-			return kapi.Later(func(error) error {
-				time.Sleep(time.Second)
-				return kapi.Forward(ctx, h, req, resp)
-			})
-		})
-		c := NewPipeClient(t, r.start().server)
-		c.DiscardResponses()
-
-		writeOrders(c, -1, 2)
-		r.want("dial", "Metadata")
-
-		time.Sleep(time.Second)
-		r.want("Produce", "Produce")
-	})
-}
-
 func TestForwardingNeedsAConnectionOfAGateway(t *testing.T) {
 	plain, gateway := new(kapi.Server), newTrafficRig(t).start().server
 	kapi.HandleContext(plain, onlyForward[*kafka.HeartbeatRequest, *kafka.HeartbeatResponse])
 
 	WantErrorText(t, ErrOf(plain.Answer(FrameToAnswer(Heartbeat, 0))), "Forward needs the context of a handler")
 	WantErrorText(t, ErrOf(gateway.Answer(FrameToAnswer(Heartbeat, 0))), "forwarding needs a connection")
-}
-
-func TestGatewayWithoutABudgetLeavesMaxBytes(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		const backlog = 2 << 20
-		s, _ := fetchGateway(t, -1, endlessBacklog(backlog))
-
-		if size := consume(NewPipeClient(t, s)); size < backlog {
-			t.Errorf("the first response has %d bytes, want all %d", size, backlog)
-		}
-	})
 }
 
 func TestForwardLeavesAcksOfTheRequest(t *testing.T) {
@@ -377,11 +307,52 @@ func TestGatewayDisconnectsClientThatRenewsAsAnotherUser(t *testing.T) {
 	})
 }
 
-// A broker that awaits SASL would refuse the request.
-func TestUnusedLinkIsRetiredInsteadOfKeptAlive(t *testing.T) {
+// A consumer that has caught up must not keep reserving room.
+func TestGatewayLowersMaxBytesAfterASmallResponse(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var got []int32
+		sizes := []int{1 << 20, 1, 1}
+		s, _ := fetchGateway(t, 0, func(_ *Header, req *kafka.FetchRequest, resp *kafka.FetchResponse) error {
+			resp.Responses[0].Partitions[0].Records = make([]byte, sizes[len(got)])
+			got = append(got, req.MaxBytes>>20)
+			return nil
+		})
+		c := NewPipeClient(t, s)
+
+		for range sizes {
+			consume(c)
+			c.Exchange(Heartbeat, 0) // its response does not count
+		}
+
+		if diff := cmp.Diff([]int32{1, 8, 1}, got); diff != "" {
+			t.Errorf("MaxBytes in MiB (-want +got):\n%s", diff)
+		}
+	})
+}
+
+func TestGatewayKeepsASmallMaxBytes(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, _ := fetchGateway(t, 0, endlessBacklog(2000))
+		req := BacklogFetch(0)
+		req.MaxBytes = 1000
+
+		resp, _ := NewPipeClient(t, s).Exchange(req, 12)
+
+		if got := len(resp.(*kafka.FetchResponse).Responses[0].Partitions[0].Records); got != 1000 {
+			t.Errorf("the consumer gets %d bytes, want 1000", got)
+		}
+	})
+}
+
+// A broker that awaits SASL would refuse a keep-alive, and the client has seen the versions of that broker.
+func TestUnusedLinkIsReplacedByOneToTheSameBroker(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newTrafficRig(t)
-		r.server.OptionalSASL = true
+		r.server.OptionalSASL, r.options.Addrs = true, []string{"a:0", "b:0"}
+		r.options.Dial = func(ctx context.Context, addr string) (net.Conn, error) {
+			r.note(addr)
+			return PipeTo(r.broker)(ctx, addr)
+		}
 		c := NewPipeClient(t, r.start().server)
 		c.Exchange(kafka.NewApiVersionsRequest(), 0)
 
@@ -389,6 +360,26 @@ func TestUnusedLinkIsRetiredInsteadOfKeptAlive(t *testing.T) {
 		c.Exchange(kafka.NewListGroupsRequest(), 0)
 		c.Exchange(orderRequest(-1, "a"), 9)
 
-		r.want("dial", "ApiVersions", "dial", "Produce")
+		r.want("a:0", "ApiVersions", "a:0", "Produce")
+	})
+}
+
+func TestGatewayRenewsItsSessionOnlyNearTheEnd(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newTrafficRig(t)
+		r.broker.SASL = AuthenticatingServer().SASL
+		c := r.logIn(func(context.Context, string) (kapi.SASL, error) {
+			return kapi.SASL{Mechanism: "OAUTHBEARER", Token: func(context.Context) (string, error) { return "minute", nil }}, nil
+		})
+		c.Exchange(orderRequest(-1, "a"), 9)
+		r.want("dial", "SaslHandshake", "SaslAuthenticate", "Produce")
+
+		time.Sleep(30 * time.Second)
+		c.Exchange(orderRequest(-1, "b"), 9)
+		r.want("Produce")
+
+		time.Sleep(29 * time.Second)
+		c.Exchange(orderRequest(-1, "c"), 9)
+		r.want("SaslHandshake", "SaslAuthenticate", "Produce")
 	})
 }

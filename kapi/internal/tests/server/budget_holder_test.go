@@ -235,3 +235,19 @@ func TestDefaultServerRefusesFrameFullOfText(t *testing.T) {
 
 	logged.Want(t, "Server.MaxFrame", "Server.MaxFrame")
 }
+
+func TestShortPollThatHoldsAShareKeepsItsWait(t *testing.T) {
+	s, got := new(kapi.Server), int32(0)
+	kapi.Handle(s, func(_ *Header, req *kafka.FetchRequest, _ *kafka.FetchResponse) error {
+		got = req.MaxWaitMs
+		return nil
+	})
+	req := BacklogFetch(make([]int64, 5000)...)
+	req.MinBytes, req.MaxWaitMs = 0, 100
+
+	NewPipeClient(t, s).Exchange(req, 12)
+
+	if got != 100 {
+		t.Errorf("the handler may wait %d ms, want 100", got)
+	}
+}

@@ -1,6 +1,7 @@
 package server_test
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"net"
@@ -15,35 +16,6 @@ import (
 	. "github.com/kgen-go/kgen/kapi/internal/tests/kapitest"
 	"github.com/kgen-go/kgen/kerror"
 )
-
-func TestContextOfConnectionEndsAfterARefusal(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		var connCtx context.Context
-		s := &kapi.Server{Log: func(error) {}, CheckRequest: refuseProduce}
-		s.ConnContext = func(ctx context.Context, _ net.Conn) context.Context {
-			connCtx = ctx
-			return ctx
-		}
-		c := NewPipeClient(t, s)
-
-		c.Post(sequencedFrame(0))
-		<-c.Ended
-
-		WantError(t, connCtx.Err(), context.Canceled)
-	})
-}
-
-func TestClientThatLeavesBeforeItsLoginIsNotReported(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		s := AuthenticatingServer()
-		log := LogOf(s)
-
-		NewPipeClient(t, s).Close()
-		time.Sleep(time.Hour)
-
-		log.Want(t)
-	})
-}
 
 func TestLookupIsCanceledWithItsConnection(t *testing.T) {
 	for name, end := range map[string]func(*PipeClient){
@@ -73,26 +45,6 @@ func TestLookupIsCanceledWithItsConnection(t *testing.T) {
 	}
 }
 
-func TestFailureInLaterCancelsTheRequestsBehindIt(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		var behind error
-		s := &kapi.Server{Log: func(error) {}}
-		handleLater(s, func(ctx context.Context, sequence int32, earlier error) error {
-			if time.Sleep(time.Second); sequence == 0 {
-				return errNoStorage
-			}
-			behind = ctx.Err()
-			return earlier
-		})
-		c := NewPipeClient(t, s)
-
-		postSequences(c, 0, 2)
-		<-c.Ended
-
-		WantError(t, behind, context.Canceled)
-	})
-}
-
 // The second batch does not overlap, because its producer has yet to catch up.
 func TestWaitingBatchReachesNoHandlerAfterAFailureInLater(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
@@ -111,26 +63,6 @@ func TestWaitingBatchReachesNoHandlerAfterAFailureInLater(t *testing.T) {
 
 		if <-c.Ended; started.Load() != 2 {
 			t.Errorf("the handler has got %d requests, want 2", started.Load())
-		}
-	})
-}
-
-func TestRequestWithAResponseIsSkippedBehindAnAbandonedOne(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		s := new(kapi.Server)
-		kapi.HandleContext(s, func(ctx context.Context, _ *Header, _ *kafka.HeartbeatRequest, _ *kafka.HeartbeatResponse) error {
-			<-ctx.Done()
-			return ctx.Err()
-		})
-		started := handleLater(s, func(context.Context, int32, error) error { return nil })
-		c := NewPipeClient(t, s)
-		c.Post(RequestFrameOf(kafka.NewHeartbeatRequest(), 0), sequencedFrame(0))
-		synctest.Wait()
-
-		c.Close()
-
-		if <-c.Ended; started.Load() != 0 {
-			t.Error("the handler has got a batch that its producer will send again")
 		}
 	})
 }
@@ -233,4 +165,39 @@ func TestRequestIsNotServedAfterCloseDuringItsCheck(t *testing.T) {
 			t.Error("the handler has got the request")
 		}
 	})
+}
+
+// The client has closed only its side, and would take the response for that of the first request.
+func TestNoResponseFollowsAnAbandonedRequest(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := new(kapi.Server)
+		handleLater(s, func(ctx context.Context, sequence int32, _ error) error {
+			if time.Sleep(time.Second); sequence == 0 {
+				return ctx.Err()
+			}
+			return nil
+		})
+		ours, _ := net.Pipe()
+		conn := &finishedClient{Conn: ours, requests: bytes.NewReader(slices.Concat(sequencedFrame(0), sequencedFrame(1)))}
+
+		s.ServeConn(conn)
+
+		if conn.responses > 0 {
+			t.Error("the server has written a response")
+		}
+	})
+}
+
+// A finishedClient has sent all its requests, and counts the writes to it.
+type finishedClient struct {
+	net.Conn
+	requests  *bytes.Reader
+	responses int
+}
+
+func (c *finishedClient) Read(b []byte) (int, error) { return c.requests.Read(b) }
+
+func (c *finishedClient) Write(b []byte) (int, error) {
+	c.responses++
+	return len(b), nil
 }

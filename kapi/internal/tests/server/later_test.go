@@ -359,3 +359,29 @@ func TestLaterWarnsAcks0BehindAFailure(t *testing.T) {
 		WantError(t, behind, context.Canceled)
 	})
 }
+
+// The server reads ahead during the wait, to notice a disconnect.
+func TestRequestThatAwaitsItsTurnIsCheckedAndServedAsItself(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var checked []kafka.Key
+		s := &kapi.Server{CheckRequest: func(_ context.Context, key kafka.Key, _ int16, _ int) error {
+			checked = append(checked, key)
+			return nil
+		}}
+		handleLater(s, func(context.Context, int32, error) error { time.Sleep(time.Second); return nil })
+		c, versions := NewPipeClient(t, s), RequestFrameOf(kafka.NewApiVersionsRequest(), 0)
+		c.DiscardResponses()
+
+		c.Post(slices.Concat(RequestFrameOf(SequencedRequest(0, 0, 1), 9), versions))
+		synctest.Wait()
+		c.Post(slices.Concat(sequencedFrame(1), sequencedFrame(2)))
+		time.Sleep(time.Minute)
+		c.Post(versions)
+		synctest.Wait()
+
+		want := []kafka.Key{kafka.KeyProduce, kafka.KeyApiVersions, kafka.KeyProduce, kafka.KeyProduce, kafka.KeyApiVersions}
+		if !slices.Equal(checked, want) {
+			t.Errorf("CheckRequest has got %v, want %v", checked, want)
+		}
+	})
+}

@@ -185,3 +185,23 @@ func TestAddrOfStartTakesPrecedenceOverServe(t *testing.T) {
 		t.Errorf("Addr() = %v, want %v", got, want)
 	}
 }
+
+func TestCloseDisconnectsAClientWhoseHandlerIsRunning(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := &kapi.Server{Log: func(error) {}}
+		kapi.Handle(s, func(*Header, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error {
+			time.Sleep(time.Minute)
+			return nil
+		})
+		l := serveScripted(s)
+		defer l.fail(net.ErrClosed)
+		conn := l.dial()
+		Must(conn.Write(RequestFrameOf(Heartbeat, 0)))
+		synctest.Wait()
+
+		s.Close()
+
+		WantError(t, ErrOf(conn.Read(make([]byte, 1))), io.EOF)
+		time.Sleep(time.Minute)
+	})
+}

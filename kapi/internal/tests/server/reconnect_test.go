@@ -6,6 +6,7 @@ import (
 	"net"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
@@ -35,4 +36,46 @@ func TestFailureDoesNotResetProducerWithUnreadRequests(t *testing.T) {
 	WantCodes(t, c.ProduceCodes(1), kerror.None)
 	_, err := c.Read(make([]byte, 1))
 	WantError(t, err, io.EOF)
+}
+
+// Any other producer may have Acks 0, and must notice the end at once.
+func TestOnlyAFailureOfAnIdempotentProducerLingers(t *testing.T) {
+	later := kapi.Later(func(error) error { time.Sleep(time.Second); return errNoStorage })
+	for name, test := range map[string]struct {
+		frame   []byte
+		result  error
+		lingers bool
+	}{
+		"in the handler":  {sequencedFrame(0), errNoStorage, true},
+		"in Later":        {sequencedFrame(0), later, true},
+		"no sequences":    {RepeatableFrame(10), errNoStorage, false},
+		"an idle timeout": {sequencedFrame(0), kerror.KafkaStorageError.Err(), false},
+	} {
+		RunInBubble(t, name, func(t *testing.T) {
+			s := &kapi.Server{Log: func(error) {}, IdleTimeout: time.Minute}
+			kapi.Handle(s, func(*Header, *kafka.ProduceRequest, *kafka.ProduceResponse) error { return test.result })
+			l := serveScripted(s)
+			defer l.fail(net.ErrClosed)
+			client, accepted := net.Pipe()
+			conn := &closeWriteSpy{Conn: accepted}
+			l.conns <- conn
+
+			Must(client.Write(test.frame))
+			io.Copy(io.Discard, client)
+
+			if conn.isCalled != test.lingers {
+				t.Errorf("the server lingers: %t, want %t", conn.isCalled, test.lingers)
+			}
+		})
+	}
+}
+
+type closeWriteSpy struct {
+	net.Conn
+	isCalled bool
+}
+
+func (c *closeWriteSpy) CloseWrite() error {
+	c.isCalled = true
+	return nil
 }

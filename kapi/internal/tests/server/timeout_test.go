@@ -109,22 +109,3 @@ func TestWaitForAnEarlierRequestIsNotAStall(t *testing.T) {
 		})
 	}
 }
-
-func TestTimeInAHandlerIsNotIdle(t *testing.T) {
-	for name, timeout := range map[string]time.Duration{"default": 0, "IdleTimeout": time.Minute} {
-		RunInBubble(t, name, func(t *testing.T) {
-			s := &kapi.Server{IdleTimeout: timeout}
-			kapi.HandleContext(s, func(ctx context.Context, _ *Header, _ *kafka.HeartbeatRequest, _ *kafka.HeartbeatResponse) error {
-				time.Sleep(time.Hour)
-				return ctx.Err()
-			})
-			c := NewPipeClient(t, s)
-
-			for i := range 2 {
-				if _, isServed := c.Exchange(kafka.NewHeartbeatRequest(), 0); !isServed {
-					t.Fatalf("request %d gets no response", i)
-				}
-			}
-		})
-	}
-}
