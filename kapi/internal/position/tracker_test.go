@@ -109,6 +109,14 @@ func TestTracker(t *testing.T) {
 			{1, 3, 5, []exchange{{request: "5", records: batchOf(5, 10, 2)}}, nil},
 			{1, 3, 10, []exchange{{request: "10 after epoch 2"}, {request: "end", watermark: 10}}, nil},
 		},
+		"a bound settles nothing": {
+			{1, 3, 5, []exchange{{request: "5", records: batchOf(0, 5, 3)}}, nil},
+			{1, 3, 5, []exchange{{request: "5"}, {request: "end", watermark: 5}}, nil},
+		},
+		"a batch of the leader's epoch keeps the bound before it": {
+			hasRead,
+			{1, 4, 5, []exchange{{request: "5 after epoch 3", diverges: 5}, {request: "5", records: batchOf(5, 6, 4)}}, nil},
+		},
 		"a refusal settles nothing": {
 			{1, 3, 10, []exchange{{request: "10"}, {request: "end", err: notLeader}}, notLeader},
 			hasWaited,

@@ -233,11 +233,12 @@ func TestOneLookupServesAllMissingKeys(t *testing.T) {
 
 func TestMissesThatFailTheRoutes(t *testing.T) {
 	for script, want := range map[string]string{
-		"x x x x x x x x x":      "1 2 4 8",
-		"x x x reset x x x":      "1 2 4 5",
-		"x x x x 3s x x 3s x":    "1 2 4 7",
-		"x x x x 3s x 2500ms x":  "1 2 4",
-		"x x x x 3s x 3s x 3s x": "1 2 4 6",
+		"x x x x x x x x x":       "1 2 4 8",
+		"x x x reset x x x":       "1 2 4 5",
+		"x x x x 3s x x 3s x":     "1 2 4 7",
+		"x x x x 3s x 2500ms x":   "1 2 4",
+		"x x x x 3s x x x x 3s x": "1 2 4 8",
+		"x x x x 3s x 3s x 3s x":  "1 2 4 6",
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			var misses Misses

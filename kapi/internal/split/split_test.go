@@ -109,6 +109,14 @@ func TestCall(t *testing.T) {
 			request: "t0 t2 t0 t1", a: "t0=1 t0=2 t2=3", b: "t1=4",
 			want: result{Sent: "A(t0 t2 t0)B(t1)", Merged: "t0=1 t2=3 t0=2 t1=4"},
 		},
+		"repeated items out of order": {
+			request: "t2 t0 t0 t0 t1", a: "t0=1 t0=2 t2=3", b: "t1=4",
+			want: result{Sent: "A(t2 t0 t0 t0)B(t1)", Merged: "t2=3 t0=1 t0=2 t0=2 t1=4"},
+		},
+		"a failure before a success": {
+			request: "t0 t1", a: "t0!29", b: "t1=4",
+			want: result{Sent: "A(t0)B(t1)", Merged: "t0!29 t1=4", Code: kerror.TopicAuthorizationFailed, IsError: true},
+		},
 		"combined items": {
 			request: "t0 t0 t1", a: "t0=1", b: "t1=4",
 			want: result{Sent: "A(t0 t0)B(t1)", Merged: "t0=1 t0=1 t1=4"},
@@ -217,5 +225,20 @@ func TestConcatKeepsEachGroupOnceAndTheFirstCode(t *testing.T) {
 
 	if diff := cmp.Diff(groups(kerror.CoordinatorLoadInProgress, "h", "i", "g"), got); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
+
+// The attempts to improve on an answer get only the rest of Patience.
+func TestOutcomeTellsWhenTheFailuresBegan(t *testing.T) {
+	req := requestOf("t0")
+	call, _ := New(req, req.NewResponse())
+	var b retry.Backoff
+	b.Next(0)
+	Fail(call.Items(), io.EOF)
+
+	EndAttempt(call.Items(), &b)
+
+	if got := call.Items()[0].Outcome().FailingSince; !got.Equal(b.FailingSince()) {
+		t.Errorf("got %v, want %v", got, b.FailingSince())
 	}
 }

@@ -442,3 +442,25 @@ func TestAskForMetadataTellsWhichClusterToExpect(t *testing.T) {
 		wantCount(t, "dials, of which the second was turned away", sim.count(keyDial), 3)
 	})
 }
+
+func TestCallForAnyBrokerLeavesOneThatMissedADeadline(t *testing.T) {
+	simulate(t, 2, func(t *testing.T, sim *simulation) {
+		c := sim.connect("memory:0")
+		mustCall(t, c, callMetadata)
+		sim.update(func() { sim.brokers[0].frozen = true })
+		WantError(t, within(5*roundTrip, c, callMetadata), context.DeadlineExceeded)
+
+		WantError(t, within(5*roundTrip, c, callMetadata), nil)
+	})
+}
+
+func TestReplicasMoveOnOnlyBrokerWithTwoAddresses(t *testing.T) {
+	simulate(t, 1, func(t *testing.T, sim *simulation) {
+		handleSimulated(sim, 0, func(*simulatedRequest, *kafka.AlterReplicaLogDirsRequest, *kafka.AlterReplicaLogDirsResponse) error {
+			return nil
+		})
+		c := sim.connect("memory:0", "balancer:0")
+
+		WantError(t, ErrOf(kapi.Ask(t.Context(), c, kafka.NewAlterReplicaLogDirsRequest())), nil)
+	})
+}

@@ -6,6 +6,7 @@ import (
 	"io"
 	"net"
 	"os"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -449,4 +450,77 @@ func TestChangeIsResentIfItsConnEndsDuringRenewal(t *testing.T) {
 
 		wantCount(t, "requests", sim.count(kafka.KeyDeleteTopics), 2)
 	})
+}
+
+func TestClusterForgetsIdleConnThatTheBrokerCloses(t *testing.T) {
+	simulate(t, 1, func(t *testing.T, sim *simulation) {
+		c, tap := sim.connectTapped(1)
+		tap.closeErr = io.ErrShortWrite // which Close would report if it still had the connection
+		time.Sleep(time.Second)
+		mustCall(t, c, callHeartbeat)
+
+		sim.disconnect(0)
+		time.Sleep(time.Second)
+
+		tap.wantOpen(t, 0)
+		WantError(t, c.Close(), nil)
+	})
+}
+
+func TestEachCallOnClosedConnFailsAtOnce(t *testing.T) {
+	simulate(t, 1, func(t *testing.T, sim *simulation) {
+		c := sim.connectLimited(1, false)
+		conn := Must(c.Any(t.Context()))
+		conn.Close()
+
+		for range 2 {
+			WantError(t, within(time.Second, c, callOn(conn)), net.ErrClosed)
+		}
+	})
+}
+
+func TestSharedConnIsFreeAfterItsAbandonedRequest(t *testing.T) {
+	simulate(t, 1, func(t *testing.T, sim *simulation) {
+		c := sim.connectLimited(0, false)
+		conn := Must(c.Any(t.Context()))
+		WantError(t, within(roundTrip/2, c, callOn(conn)), context.DeadlineExceeded)
+		time.Sleep(roundTrip)
+
+		if Must(c.Any(t.Context())) != conn {
+			t.Error("Any has opened another connection")
+		}
+	})
+}
+
+func TestOnlyHangUpAtFirstRequestSuggestsSASL(t *testing.T) {
+	const hint = "the port may need SASL"
+	hangUp := func(sim *simulation) { time.AfterFunc(roundTrip/4, func() { sim.disconnect(0) }) }
+	for name, test := range map[string]struct {
+		earlier kwire.Message
+		fail    func(*simulation)
+		want    bool
+	}{
+		"a hang-up":             {fail: hangUp, want: true},
+		"one after ApiVersions": {earlier: kafka.NewApiVersionsRequest(), fail: hangUp, want: true},
+		"one after a response":  {earlier: Heartbeat, fail: hangUp},
+		"silence":               {fail: func(sim *simulation) { sim.freeze(0) }},
+	} {
+		t.Run(name, func(t *testing.T) {
+			simulate(t, 1, func(t *testing.T, sim *simulation) {
+				handleSimulated(sim, 0, func(*simulatedRequest, *kafka.SaslHandshakeRequest, *kafka.SaslHandshakeResponse) error { return nil })
+				conn := Must(kapi.Config{Dial: sim.dial}.Open(t.Context(), "memory:0"))
+				defer conn.Close()
+				if test.earlier != nil {
+					WantError(t, conn.RoundTrip(test.earlier, responseTo(test.earlier)), nil)
+				}
+				test.fail(sim)
+
+				_, err := kapi.Do(conn, Heartbeat)
+
+				if err == nil || strings.Contains(err.Error(), hint) != test.want {
+					t.Errorf("got error %v, want one with a hint: %v", err, test.want)
+				}
+			})
+		})
+	}
 }

@@ -209,3 +209,31 @@ func TestOffsetsRefusesAnEndBeforeTheStart(t *testing.T) {
 
 	WantErrorText(t, err, "the start 5 and the end 4")
 }
+
+func TestFetchRequestHasItsPartitionAndLimits(t *testing.T) {
+	n := newNetwork()
+	on(n, func(_ int32, req *kafka.FetchRequest, resp *kafka.FetchResponse) error {
+		p := req.Topics[0].Partitions[0]
+		if p.Partition != 2 || p.PartitionMaxBytes != 8<<20 || req.MaxBytes != 8<<20 || req.MaxWaitMs != 100 {
+			t.Errorf("got %v, want partition 2 with limits of 8 MiB and 100 ms", kapi.Log(req))
+		}
+		resp.ThrottleTimeMs = 1 // beside a result, which still counts
+		return nil
+	})
+	c := n.connect(t, 0)
+	c.Patience = -1
+
+	WantError(t, ErrOf(c.Reader("t", 2).Fetch(t.Context(), 0)), nil)
+}
+
+func TestFetchResponseWithoutResultOrThrottleIsAnError(t *testing.T) {
+	n := newNetwork()
+	on(n, func(_ int32, _ *kafka.FetchRequest, resp *kafka.FetchResponse) error {
+		resp.Responses = nil
+		return nil
+	})
+	c := n.connect(t, 0)
+	c.Patience = -1
+
+	WantErrorText(t, callFetch(t.Context(), c), "does not contain partition t-0")
+}

@@ -477,3 +477,26 @@ func TestCallThatWaitsForItsTurnLeavesUnsent(t *testing.T) {
 		wantCount(t, "further requests", sim.count(kafka.KeyHeartbeat)-before, 1)
 	})
 }
+
+func TestCallsThatShareAConnDoNotWaitForAReader(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := newNetwork()
+		on(n, func(int32, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error {
+			time.Sleep(time.Millisecond)
+			return nil
+		})
+		c := n.connect(t, 0)
+		call := callOn(Must(c.Any(t.Context())))
+
+		wantTook(t, 3*time.Millisecond, func() { wantCount(t, "failed calls", burst(3, time.Minute, c, call), 0) })
+	})
+}
+
+func TestPipelinedCallsSpreadOverTheConns(t *testing.T) {
+	simulate(t, 1, func(t *testing.T, sim *simulation) {
+		c := sim.connectDistant(2)
+		burst(2, time.Minute, c, callProduce)
+
+		wantTook(t, transit+2*roundTrip, func() { wantCount(t, "failed calls", burst(4, time.Minute, c, callProduce), 0) })
+	})
+}

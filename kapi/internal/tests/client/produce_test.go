@@ -492,3 +492,27 @@ func TestResponseWithASecondResultIsAnError(t *testing.T) {
 		})
 	}
 }
+
+// Kafka rejects an empty one.
+func TestProducerIDIsRequestedWithoutTransactionalID(t *testing.T) {
+	l := newFakeLeader()
+	onLeader(l, func(req *kafka.InitProducerIdRequest, resp *kafka.InitProducerIdResponse) error {
+		if req.TransactionalId.Valid {
+			t.Errorf("got the transactional ID %q, want null", req.TransactionalId.Value)
+		}
+		return l.initProducerID(req, resp)
+	})
+
+	produceValues(t, l.connect(t, 0), "a")
+}
+
+// An error would make the program store the batch again.
+func TestRecordErrorWithoutCodeDoesNotFailABatch(t *testing.T) {
+	n := newNetwork()
+	on(n, func(_ int32, _ *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+		kwire.Add(&resp.Responses[0].PartitionResponses[0].RecordErrors)
+		return nil
+	})
+
+	WantError(t, callProduce(t.Context(), n.connect(t, 0)), nil)
+}

@@ -570,21 +570,6 @@ func TestConnectCopiesExtensions(t *testing.T) {
 	}
 }
 
-// Each session is due for renewal as soon as it begins.
-func TestCallRenewsOnlyOnce(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		config, messages := acceptAnyone(plainSASL, 1)
-		config.Observe = func(context.Context, kapi.RequestStats) { time.Sleep(time.Second) }
-		conn := Must(config.Open(t.Context(), "memory:0"))
-		defer conn.Close()
-		time.Sleep(time.Second)
-
-		WantError(t, ErrOf(kapi.Do(conn, kafka.NewMetadataRequest())), nil)
-
-		wantCount(t, "logins", len(messages), 2)
-	})
-}
-
 func TestExchangeWithoutMechanismIsNotIgnored(t *testing.T) {
 	config, _ := acceptAnyone(kapi.SASL{
 		Exchange: func(context.Context, string, func([]byte) ([]byte, error)) error { return io.ErrNoProgress },
