@@ -14,6 +14,8 @@
 //     few more, because each stays busy until its discarded response arrives.
 //   - CPU times are the medians of the passes. With -base, it also measures another checkout of kgen.
 //
+// Usage:
+//
 //	go run ./clientload [-only TABLE,...] [-base CHECKOUT]
 package main
 
