@@ -21,11 +21,13 @@ const panicText = "byaddress: the value has another type, or is out of range"
 
 // A Type describes a Go type. There is only one for each.
 type Type struct {
-	goType      reflect.Type
-	pointer     unsafe.Pointer // the type word of a *T in an interface
-	size        uintptr
-	setDefaults func(unsafe.Pointer) // nil if the type lacks the method
+	goType    reflect.Type
+	size      uintptr
+	pointer   unsafe.Pointer // the type word of a *T in an empty interface
+	defaulter unsafe.Pointer // the same in a defaulter, or nil if the type lacks the method
 }
+
+type defaulter interface{ SetDefaults() }
 
 var types sync.Map // reflect.Type -> *Type
 
@@ -35,12 +37,10 @@ func TypeOf(t reflect.Type) *Type {
 		return known.(*Type)
 	}
 
-	pointer := reflect.PointerTo(t)
-	described := &Type{goType: t, pointer: wordsOf(reflect.Zero(pointer).Interface()).typ, size: t.Size()}
-	if pointer.Implements(reflect.TypeFor[interface{ SetDefaults() }]()) {
-		// The method is a func(*T), which is called like a function of any other pointer.
-		method, _ := pointer.MethodByName("SetDefaults")
-		reflect.NewAt(method.Type, unsafe.Pointer(&described.setDefaults)).Elem().Set(method.Func)
+	pointer := reflect.Zero(reflect.PointerTo(t)).Interface()
+	described := &Type{goType: t, pointer: wordsOf(pointer).typ, size: t.Size()}
+	if d, hasMethod := pointer.(defaulter); hasMethod {
+		described.defaulter = (*words)(unsafe.Pointer(&d)).typ
 	}
 	known, _ := types.LoadOrStore(t, described)
 	return known.(*Type)
@@ -134,12 +134,13 @@ func (r Rows) Cut(n int) (head, rest Rows) {
 
 // SetDefaults calls that method of each row, if their type has it.
 func (r Rows) SetDefaults() {
-	if r.len == 0 || r.typ.setDefaults == nil {
+	if r.len == 0 || r.typ.defaulter == nil {
 		return
 	}
-	setDefaults, size := r.typ.setDefaults, r.typ.size
+	typ, size := r.typ.defaulter, r.typ.size
 	for i := range uintptr(r.len) {
-		setDefaults(unsafe.Add(r.first, i*size))
+		w := words{typ, unsafe.Add(r.first, i*size)}
+		(*(*defaulter)(unsafe.Pointer(&w))).SetDefaults()
 	}
 }
 

@@ -54,18 +54,26 @@ func OfPartitions[T any](t *Table, name string) byaddress.Field[T] {
 }
 
 func findField[T any](t *Table, owner *byaddress.Type, name string) byaddress.Field[T] {
-	f, exists := owner.Reflect().FieldByName(name)
+	var field byaddress.Field[T]
+	t.find(owner.Reflect(), name, reflect.TypeFor[T](), func(path Path) (fits bool) {
+		field, fits = byaddress.FindField[T](owner, path...)
+		return fits
+	})
+	return field
+}
+
+// find calls take with the path of the named field, if that exists. It is apart from findField so that a
+// program has one copy of it, and not one for each type.
+func (t *Table) find(owner reflect.Type, name string, want reflect.Type, take func(Path) (fits bool)) {
+	f, exists := owner.FieldByName(name)
 	if !exists {
-		return byaddress.Field[T]{}
+		return
 	}
 
-	want := reflect.TypeFor[T]()
 	if f.Type == nullStringType && want.Kind() == reflect.String {
 		f.Index = slices.Concat(f.Index, PathOf(nullStringType, "Value"))
 	}
-	field, fits := byaddress.FindField[T](owner, f.Index...)
-	if !fits && t.Misfit == nil {
-		t.Misfit = fmt.Errorf("%v.%s has type %v, but Kafka's has %v", owner.Reflect(), name, f.Type, want)
+	if !take(f.Index) && t.Misfit == nil {
+		t.Misfit = fmt.Errorf("%v.%s has type %v, but Kafka's has %v", owner, name, f.Type, want)
 	}
-	return field
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/kgen-go/kgen/kapi/internal/apis"
 	"github.com/kgen-go/kgen/kapi/internal/byname"
 	"github.com/kgen-go/kgen/kapi/internal/itemlist"
+	"github.com/kgen-go/kgen/kapi/internal/lazy"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -33,42 +34,46 @@ func level(list string, keys ...string) itemLevel { return itemLevel{list, keys}
 // it can stand for everything, like a group without topics in OffsetFetch.
 type itemPath []itemLevel
 
-// describedItems has the APIs in which the size of a result depends on what the server has stored.
+// describedItems returns the APIs in which the size of a result depends on what the server has stored.
 // It omits those that fetch records, whose responses have a limit in bytes.
-var describedItems = map[kafka.Key][]itemPath{
-	kafka.KeyConsumerGroupDescribe: {{level("GroupIds")}},
-	kafka.KeyDeleteAcls: {{level("Filters", "ResourceTypeFilter", "ResourceNameFilter", "PatternTypeFilter",
-		"PrincipalFilter", "HostFilter", "Operation", "PermissionType")}},
-	kafka.KeyDescribeClientQuotas: {{level("Components", "EntityType", "MatchType", "Match")}},
-	kafka.KeyDescribeConfigs: {
-		{level("Resources", "ResourceType", "ResourceName")},
-		{level("Resources", "ResourceType", "ResourceName"), level("ConfigurationKeys")},
-	},
-	kafka.KeyDescribeDelegationToken:      {{level("Owners", "PrincipalType", "PrincipalName")}},
-	kafka.KeyDescribeGroups:               {{level("Groups")}},
-	kafka.KeyDescribeLogDirs:              {{level("Topics", "Topic"), level("Partitions")}},
-	kafka.KeyDescribeProducers:            {{level("Topics", "Name"), level("PartitionIndexes")}},
-	kafka.KeyDescribeQuorum:               {{level("Topics", "TopicName"), level("Partitions", "PartitionIndex")}},
-	kafka.KeyDescribeShareGroupOffsets:    {{level("Groups", "GroupId"), level("Topics", "TopicName"), level("Partitions")}},
-	kafka.KeyDescribeTopicPartitions:      {{level("Topics", "Name")}},
-	kafka.KeyDescribeTransactions:         {{level("TransactionalIds")}},
-	kafka.KeyDescribeUserScramCredentials: {{level("Users", "Name")}},
-	kafka.KeyListConfigResources:          {{level("ResourceTypes")}},
-	kafka.KeyListGroups:                   {{level("StatesFilter")}, {level("TypesFilter")}},
-	kafka.KeyListPartitionReassignments:   {{level("Topics", "Name"), level("PartitionIndexes")}},
-	kafka.KeyListTransactions:             {{level("StateFilters")}, {level("ProducerIdFilters")}},
-	kafka.KeyOffsetFetch: {
-		{level("Groups", "GroupId"), level("Topics", "Name", "TopicId"), level("PartitionIndexes")},
-		{level("Topics", "Name"), level("PartitionIndexes")}, // in a package without the current versions
-	},
-	kafka.KeyReadShareGroupState:  {{level("Topics", "TopicId"), level("Partitions", "Partition")}},
-	kafka.KeyShareGroupDescribe:   {{level("GroupIds")}},
-	kafka.KeyStreamsGroupDescribe: {{level("GroupIds")}},
+func describedItems() map[kafka.Key][]itemPath {
+	return map[kafka.Key][]itemPath{
+		kafka.KeyConsumerGroupDescribe: {{level("GroupIds")}},
+		kafka.KeyDeleteAcls: {{level("Filters", "ResourceTypeFilter", "ResourceNameFilter", "PatternTypeFilter",
+			"PrincipalFilter", "HostFilter", "Operation", "PermissionType")}},
+		kafka.KeyDescribeClientQuotas: {{level("Components", "EntityType", "MatchType", "Match")}},
+		kafka.KeyDescribeConfigs: {
+			{level("Resources", "ResourceType", "ResourceName")},
+			{level("Resources", "ResourceType", "ResourceName"), level("ConfigurationKeys")},
+		},
+		kafka.KeyDescribeDelegationToken:      {{level("Owners", "PrincipalType", "PrincipalName")}},
+		kafka.KeyDescribeGroups:               {{level("Groups")}},
+		kafka.KeyDescribeLogDirs:              {{level("Topics", "Topic"), level("Partitions")}},
+		kafka.KeyDescribeProducers:            {{level("Topics", "Name"), level("PartitionIndexes")}},
+		kafka.KeyDescribeQuorum:               {{level("Topics", "TopicName"), level("Partitions", "PartitionIndex")}},
+		kafka.KeyDescribeShareGroupOffsets:    {{level("Groups", "GroupId"), level("Topics", "TopicName"), level("Partitions")}},
+		kafka.KeyDescribeTopicPartitions:      {{level("Topics", "Name")}},
+		kafka.KeyDescribeTransactions:         {{level("TransactionalIds")}},
+		kafka.KeyDescribeUserScramCredentials: {{level("Users", "Name")}},
+		kafka.KeyListConfigResources:          {{level("ResourceTypes")}},
+		kafka.KeyListGroups:                   {{level("StatesFilter")}, {level("TypesFilter")}},
+		kafka.KeyListPartitionReassignments:   {{level("Topics", "Name"), level("PartitionIndexes")}},
+		kafka.KeyListTransactions:             {{level("StateFilters")}, {level("ProducerIdFilters")}},
+		kafka.KeyOffsetFetch: {
+			{level("Groups", "GroupId"), level("Topics", "Name", "TopicId"), level("PartitionIndexes")},
+			{level("Topics", "Name"), level("PartitionIndexes")}, // in a package without the current versions
+		},
+		kafka.KeyReadShareGroupState:  {{level("Topics", "TopicId"), level("Partitions", "Partition")}},
+		kafka.KeyShareGroupDescribe:   {{level("GroupIds")}},
+		kafka.KeyStreamsGroupDescribe: {{level("GroupIds")}},
+	}
 }
+
+var described lazy.Value[map[kafka.Key][]itemPath]
 
 // Check returns an error if req names an item too often.
 func Check(key kafka.Key, req kwire.Message) error {
-	for _, path := range describedItems[key] {
+	for _, path := range described.Get(describedItems)[key] {
 		if apis.BelongsTo(req, key) && !path.countMentions(byname.Body(req), 0, map[uint64]uint8{}) {
 			return fmt.Errorf("%v request refused, because it names an item in %s more than %d times", key, path[0].list, maxMentions)
 		}
