@@ -385,3 +385,60 @@ func TestRequestThatAwaitsItsTurnIsCheckedAndServedAsItself(t *testing.T) {
 		}
 	})
 }
+
+func TestAcks0IsServedBehindAResponseThatCannotBeWritten(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var served []string
+		hasLeft := make(chan struct{})
+		s := new(kapi.Server)
+		kapi.Handle(s, func(*Header, *kafka.HeartbeatRequest, *kafka.HeartbeatResponse) error {
+			served = append(served, "Heartbeat")
+			<-hasLeft
+			return nil
+		})
+		kapi.Handle(s, func(_ *Header, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+			served = append(served, fmt.Sprint("Acks ", req.Acks))
+			resp.Responses[0].PartitionResponses[0].BaseOffset = 0
+			return nil
+		})
+		c := NewPipeClient(t, s)
+		heartbeat := RequestFrameOf(kafka.NewHeartbeatRequest(), 0)
+		c.Post(slices.Concat(heartbeat, heartbeat, RequestFrameOf(SequencedRequest(0, 0, 1), 9)))
+		synctest.Wait()
+
+		c.Close()
+		close(hasLeft)
+		<-c.Ended
+
+		if want := []string{"Heartbeat", "Acks 0"}; !slices.Equal(served, want) {
+			t.Errorf("served %q, want %q", served, want)
+		}
+	})
+}
+
+func TestLaterKeepsAcks0BehindAResponseThatCannotBeWritten(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var stored []int32
+		hasLeft := make(chan struct{})
+		s := new(kapi.Server)
+		handleLater(s, func(_ context.Context, sequence int32, earlier error) error {
+			if <-hasLeft; earlier == nil {
+				stored = append(stored, sequence)
+			}
+			return earlier
+		})
+		c := NewPipeClient(t, s)
+		for sequence, acks := range []int16{1, 0, 0} {
+			c.Post(RequestFrameOf(SequencedRequest(acks, int32(sequence), 1), 9))
+		}
+		synctest.Wait()
+
+		c.Close()
+		close(hasLeft)
+		<-c.Ended
+
+		if want := []int32{0, 1, 2}; !slices.Equal(stored, want) {
+			t.Errorf("stored %v, want %v", stored, want)
+		}
+	})
+}
