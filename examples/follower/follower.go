@@ -15,6 +15,15 @@ import (
 // errRetry marks a failed request, which says nothing about the log. Any other error is final.
 var errRetry = errors.New("will try again")
 
+// requestError marks err with errRetry, unless the broker says that waiting will not help.
+func requestError(err error) error {
+	var refusal *kerror.Error
+	if errors.As(err, &refusal) && !refusal.Code.Retriable() && refusal.Code != kerror.UnknownServerError {
+		return err
+	}
+	return fmt.Errorf("%w: %w", errRetry, err)
+}
+
 // A follower copies a partition to a journal, for as long as the log continues what is in the journal.
 type follower struct {
 	cluster   *kapi.Cluster
@@ -64,7 +73,7 @@ func (f *follower) catchUp(ctx context.Context) error {
 		case errors.Is(fetchErr, kerror.OffsetOutOfRange.Err()):
 			err = f.skipDeleted(ctx, fetchErr)
 		case fetchErr != nil:
-			return fmt.Errorf("%w: %w", errRetry, fetchErr)
+			return requestError(fetchErr)
 		case len(data) > 0:
 			err = f.store(data)
 		case f.offset < f.out.next:
@@ -85,7 +94,7 @@ func (f *follower) begin(ctx context.Context) error {
 		return err
 	}
 	if f.offset, _, err = f.cluster.Offsets(ctx, f.topic, f.partition); err != nil {
-		return fmt.Errorf("%w: %w", errRetry, err)
+		return requestError(err)
 	}
 	return f.out.append(line{TopicID: &id, Next: f.offset})
 }
@@ -93,13 +102,13 @@ func (f *follower) begin(ctx context.Context) error {
 func (f *follower) topicID(ctx context.Context) (kwire.UUID, error) {
 	resp, err := f.cluster.Metadata(ctx, f.topic)
 	if err != nil {
-		return kwire.UUID{}, fmt.Errorf("%w: %w", errRetry, err)
+		return kwire.UUID{}, requestError(err)
 	}
 	if len(resp.Topics) != 1 {
 		return kwire.UUID{}, fmt.Errorf("asked for one topic, but the broker describes %d", len(resp.Topics))
 	}
 	if err := resp.Topics[0].ErrorCode.Err(); err != nil {
-		return kwire.UUID{}, fmt.Errorf("%w: %s: %w", errRetry, f.topic, err)
+		return kwire.UUID{}, requestError(fmt.Errorf("%s: %w", f.topic, err))
 	}
 	return resp.Topics[0].TopicId, nil
 }
@@ -109,7 +118,7 @@ func (f *follower) skipDeleted(ctx context.Context, cause error) error {
 	start, _, err := f.cluster.Offsets(ctx, f.topic, f.partition)
 	switch {
 	case err != nil:
-		return fmt.Errorf("%w: %w", errRetry, err)
+		return requestError(err)
 	case start > f.out.next:
 		return fmt.Errorf("offsets %d to %d were deleted before they were copied", f.out.next, start-1)
 	case start <= f.offset:

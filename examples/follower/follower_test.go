@@ -152,14 +152,35 @@ func TestFollowerResumesWhereverTheFileWasCut(t *testing.T) {
 	}
 }
 
-func TestDamagedFileIsRefused(t *testing.T) {
-	path := filepath.Join(t.TempDir(), "copy")
-	if err := os.WriteFile(path, []byte("not JSON\n"), 0o666); err != nil {
-		t.Fatal(err)
-	}
+func TestDamagedOrForeignFileIsRefusedAndKept(t *testing.T) {
+	for name, content := range map[string]string{
+		"damaged":    `{"TopicID":"AQAAAAAAAAAAAAAAAAAAAA","Next":0}` + "\nnot JSON\n",
+		"text":       "one line without an end",
+		"other_JSON": `{"a":1}` + "\n" + `{"a":2}`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			path := filepath.Join(t.TempDir(), "copy")
+			if err := os.WriteFile(path, []byte(content), 0o666); err != nil {
+				t.Fatal(err)
+			}
 
-	if _, err := openJournal(path); err == nil {
-		t.Error("got no error")
+			_, err := openJournal(path)
+
+			if kept, _ := os.ReadFile(path); err == nil || string(kept) != content {
+				t.Errorf("got the error %v, and the file has %q", err, kept)
+			}
+		})
+	}
+}
+
+func TestFollowerStopsWithoutPermission(t *testing.T) {
+	b := startBroker(t)
+	b.apply(add("a"), refuse(kerror.TopicAuthorizationFailed))
+
+	err := start(t, b, filepath.Join(t.TempDir(), "copy")).catchUp(t.Context())
+
+	if errors.Is(err, errRetry) || !errors.Is(err, kerror.TopicAuthorizationFailed.Err()) {
+		t.Errorf("got the error %v, want a final one", err)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"strings"
 
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/records"
@@ -46,6 +47,9 @@ func openJournal(path string) (*journal, error) {
 func (j *journal) load() error {
 	for r, size := bufio.NewReader(j.file), int64(0); ; {
 		text, err := r.ReadBytes('\n')
+		if size == 0 && !startsJournal(string(text)) {
+			return errors.New("the file has other content")
+		}
 		if err == io.EOF {
 			_, err := j.file.Seek(size, io.SeekStart)
 			return errors.Join(err, j.file.Truncate(size))
@@ -61,6 +65,12 @@ func (j *journal) load() error {
 		j.apply(l)
 		size += int64(len(text))
 	}
+}
+
+// startsJournal reports whether text can be the first line, or as much of it as a crash has left.
+func startsJournal(text string) bool {
+	const start = `{"TopicID":`
+	return strings.HasPrefix(text, start) || strings.HasPrefix(start, text)
 }
 
 // append stores lines durably. After an error, the journal must be opened again.

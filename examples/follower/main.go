@@ -9,7 +9,8 @@
 // and aborted transactions.
 //
 // It can miss a truncation that happens while it is down, if the log grows back and then loses
-// the offset of the last copied record to retention, DeleteRecords or compaction.
+// the offset of the last copied record to retention, DeleteRecords or compaction. And it stops for any
+// offset that was deleted before it got there, because it cannot tell whether that was only a transaction's marker.
 package main
 
 import (
