@@ -1,12 +1,15 @@
 package errcodes
 
 import (
+	"reflect"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi/internal/byname"
 	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
 )
 
 // A Fetch response has a code of its own from version 7.
@@ -42,6 +45,35 @@ func TestWhatAVersionShows(t *testing.T) {
 
 			if diff := cmp.Diff(test.want, got); diff != "" {
 				t.Errorf("view (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
+// The message of FindCoordinator is empty by default, and version 0 lacks it.
+func TestOnlyEmptyMessagesOfFailuresAreVisited(t *testing.T) {
+	for name, test := range map[string]struct {
+		code    kerror.Code
+		message kwire.NullString
+		version int16
+		want    int
+	}{
+		"empty":          {kerror.NotCoordinator, kwire.StringOf(""), 4, 1},
+		"text":           {kerror.NotCoordinator, kwire.StringOf("moved"), 4, 0},
+		"null":           {kerror.NotCoordinator, kwire.NullString{}, 4, 0},
+		"success":        {kerror.None, kwire.StringOf(""), 4, 0},
+		"not_in_version": {kerror.NotCoordinator, kwire.StringOf(""), 0, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			resp := &kafka.FindCoordinatorResponse{Coordinators: []kafka.FindCoordinatorResponseCoordinator{
+				{ErrorCode: test.code, ErrorMessage: test.message},
+			}}
+
+			got := 0
+			TreeOf(resp).EachEmptyMessage(byname.Body(resp), test.version, func(reflect.Value) { got++ })
+
+			if got != test.want {
+				t.Errorf("visited %d messages, want %d", got, test.want)
 			}
 		})
 	}

@@ -175,6 +175,18 @@ func TestRejectionOfApiVersionsIsDecoded(t *testing.T) {
 	}
 }
 
+func TestOldResponseGetsTheCurrentFields(t *testing.T) {
+	const noError, node, host, port = "\x00\x00", "\x00\x00\x00\x02", "\x00\x01h", "\x00\x00\x23\x84"
+	req := &kafka.FindCoordinatorRequest{CoordinatorKeys: []string{"g"}}
+	var resp kafka.FindCoordinatorResponse
+
+	err := linkTo(t, noError+node+host+port).RoundTrip(t.Context(), kwire.NullString{}, 0, req, &resp)
+
+	if err != nil || len(resp.Coordinators) != 1 || resp.Coordinators[0].Host != "h" {
+		t.Errorf("got %v and %v, want one coordinator on the host h", resp.Coordinators, err)
+	}
+}
+
 func TestRequestThatFailsToEncodeLeavesTheLinkUnused(t *testing.T) {
 	conn := new(fakeConn)
 	l := &Link{conn: conn, stall: stall.New(conn)}

@@ -1,9 +1,12 @@
 package names
 
 import (
+	"errors"
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kreflect"
@@ -13,6 +16,77 @@ import (
 func addPrefix(_ kreflect.Entity, name string) (string, bool) { return "red." + name, true }
 
 func cutPrefix(_ kreflect.Entity, name string) (string, bool) { return strings.CutPrefix(name, "red.") }
+
+// renameOrders changes one name, and keeps all others.
+func renameOrders(_ kreflect.Entity, name string) (string, bool) {
+	return strings.ReplaceAll(name, "orders", "ORDERS"), true
+}
+
+func TestRenameChangesOnlyItsCopy(t *testing.T) {
+	const null = "\xff\xff\xff\xff"
+	join := func(subscription string) kwire.Message {
+		return &kafka.JoinGroupRequest{ProtocolType: "consumer", Protocols: []kafka.JoinGroupRequestProtocol{{Metadata: []byte(subscription)}}}
+	}
+	subscribe := func(first string) kwire.Message {
+		return join("\x00\x00" + "\x00\x00\x00\x02" + "\x00\x06" + first + "\x00\x01b" + null)
+	}
+	page := func(topic string) kwire.Message {
+		return &kafka.DescribeTopicPartitionsRequest{Cursor: &kafka.DescribeTopicPartitionsRequestCursor{TopicName: topic}}
+	}
+	find := func(group string) kwire.Message {
+		return &kafka.FindCoordinatorRequest{CoordinatorKeys: []string{group}}
+	}
+	unusualNull := join("\x00\x00" + "\x00\x00\x00\x01\x00\x01b" + "\xff\x00\x00\x00")
+
+	for name, test := range map[string]struct{ given, want kwire.Message }{
+		"first_of_two_topics": {subscribe("orders"), subscribe("ORDERS")},
+		"behind_a_pointer":    {page("orders"), page("ORDERS")},
+		"current_fields":      {find("orders"), find("ORDERS")},
+		"half_a_version":      {join("\x00"), join("\x00")},
+		"no_name_changes":     {unusualNull, unusualNull},
+	} {
+		t.Run(name, func(t *testing.T) {
+			m, tags := kreflect.Clone(test.given), cmp.AllowUnexported(kwire.Tags{})
+
+			got, err := Rename(m, m, 0, renameOrders)
+
+			if err != nil {
+				t.Fatal(err)
+			}
+			if diff := cmp.Diff(test.want, got, tags); diff != "" {
+				t.Errorf("the copy (-want +got):\n%s", diff)
+			}
+			if diff := cmp.Diff(test.given, m, tags); diff != "" {
+				t.Errorf("the input (-before +after):\n%s", diff)
+			}
+		})
+	}
+}
+
+func TestRenameFailsRatherThanLetANamePass(t *testing.T) {
+	manyPartitions := "\x00\x08\x00\x00" + strings.Repeat("\x00\x00\x00\x00", 0x80000)
+	assignment := []byte("\x00\x00" + "\x00\x00\x00\x01\x00\x01a" + manyPartitions + "\xff\xff\xff\xff")
+
+	for name, test := range map[string]struct {
+		m    kwire.Message
+		want error // nil for any
+	}{
+		"name_outside_a_list":      {m: &kafka.HeartbeatRequest{GroupId: "blue.g"}},
+		"too_many_for_its_version": {&kafka.FindCoordinatorRequest{CoordinatorKeys: []string{"red.a", "red.b"}}, kwire.ErrFieldNotInVersion},
+		"assignment_too_large_to_read": {
+			&kafka.SyncGroupRequest{GroupId: "red.g", Assignments: []kafka.SyncGroupRequestAssignment{{Assignment: assignment}}},
+			kwire.ErrTooManyElements,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, err := Rename(test.m, test.m, 0, cutPrefix)
+
+			if err == nil || test.want != nil && !errors.Is(err, test.want) {
+				t.Errorf("got %v, want a failure (%v)", err, test.want)
+			}
+		})
+	}
+}
 
 // thereAndBack returns a member's data after it has got a prefix and lost it again.
 func thereAndBack(data []byte) ([]byte, error) {

@@ -48,6 +48,30 @@ func TestOnlySocketSendsTheHandlersBytes(t *testing.T) {
 	}
 }
 
+func TestSmallPartsAreCopiedUnlessThatNeedsAShareOfTheBudget(t *testing.T) {
+	for name, test := range map[string]struct {
+		partitions int
+		aliases    bool
+	}{
+		"few":  {10, false},
+		"many": {1000, usesWritev},
+	} {
+		t.Run(name, func(t *testing.T) {
+			e, resp, records := NewEncoder(new(net.TCPConn), false), kafka.NewFetchResponse(), make([]byte, minPart*3/2)
+			topic := kwire.Add(&resp.Responses)
+			for range test.partitions {
+				kwire.Add(&topic.Partitions).Records = records
+			}
+
+			f, err := e.Response(1, resp, 12)
+
+			if err != nil || (f.Aliased() > 0) != test.aliases {
+				t.Errorf("the frame aliases %d bytes (%v), want some: %t", f.Aliased(), err, test.aliases)
+			}
+		})
+	}
+}
+
 func TestRequestHasTheBytesOfAppendRequest(t *testing.T) {
 	for name, size := range map[string]int{"small": 1, "large": 64 << 10} {
 		t.Run(name, func(t *testing.T) {

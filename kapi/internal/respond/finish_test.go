@@ -61,6 +61,14 @@ func TestFinishOfProduce(t *testing.T) {
 			want:      "a/0=5 a/1=UNKNOWN_SERVER_ERROR b/0=CORRUPT_MESSAGE",
 			isMistake: true,
 		},
+		"skips_the_first_batch": {
+			handle: func(resp *kafka.ProduceResponse) {
+				resp.Responses[0].PartitionResponses[1].BaseOffset = 5
+				resp.Responses[1].PartitionResponses[0].BaseOffset = 5
+			},
+			want:      "a/0=UNKNOWN_SERVER_ERROR a/1=5 b/0=5",
+			isMistake: true,
+		},
 		"skips_without_response": {handle: func(*kafka.ProduceResponse) {}, isWithheld: true, want: "a/0=-1 a/1=-1 b/0=-1"},
 		"removes_a_topic": {
 			handle: func(resp *kafka.ProduceResponse) {

@@ -354,3 +354,23 @@ func TestTransactionCoordinatorDoesNotAge(t *testing.T) {
 		}
 	})
 }
+
+func TestCacheIsClearedOnlyBeyondMaxRoutes(t *testing.T) {
+	var cache Cache
+	answers := map[Key]Route{}
+	learn := func(partition int32) {
+		clear(answers)
+		answers[LeaderKey("t", partition)] = Route{Addr: "a", Source: "a"}
+		cache.Reconcile(answers)
+	}
+	for partition := range int32(MaxRoutes + 1) {
+		learn(partition)
+	}
+	full := len(cache.routes)
+
+	learn(0)
+
+	if got := len(cache.routes); full != MaxRoutes+1 || got != 1 {
+		t.Errorf("the cache has %d and then %d routes, want %d and then 1", full, got, MaxRoutes+1)
+	}
+}

@@ -251,16 +251,24 @@ func TestRetryReturnsFromDeadHostToTunnel(t *testing.T) {
 }
 
 func TestSecondNameDoesNotEvadeThrottle(t *testing.T) {
-	n := newNetwork()
-	on(n, func(_ int32, _ *kafka.DescribeAclsRequest, resp *kafka.DescribeAclsResponse) error {
-		resp.ThrottleTimeMs = longThrottleMs
-		return nil
-	})
-	c := Must(kapi.Config{Addrs: []string{"memory:0", "alias:0"}, Dial: n.dial}.Connect(t.Context()))
-	defer c.Close()
+	synctest.Test(t, func(t *testing.T) {
+		const throttle = 10 * time.Second // enough to try the second name
+		n := newNetwork()
+		on(n, func(_ int32, _ *kafka.DescribeAclsRequest, resp *kafka.DescribeAclsResponse) error {
+			resp.ThrottleTimeMs = int32(throttle.Milliseconds())
+			return nil
+		})
+		c := Must(kapi.Config{Addrs: []string{"memory:0", "alias:0"}, Dial: n.dial}.Connect(t.Context()))
+		defer c.Close()
+		Must(kapi.Ask(t.Context(), c, describeAllACLs()))
+		start := time.Now()
 
-	Must(kapi.Ask(t.Context(), c, describeAllACLs()))
-	WantError(t, ErrOf(kapi.Ask(ShortContext(t), c, describeAllACLs())), context.DeadlineExceeded)
+		Must(kapi.Ask(t.Context(), c, describeAllACLs()))
+
+		if waited := time.Since(start); waited < throttle {
+			t.Errorf("the call has waited %v, want %v", waited, throttle)
+		}
+	})
 }
 
 func TestAnyBrokerRequestFindsBrokerWithAPI(t *testing.T) {

@@ -1,6 +1,7 @@
 package client_test
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -8,6 +9,7 @@ import (
 	"slices"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -213,6 +215,28 @@ func TestLostPageYieldsNoPartialResponse(t *testing.T) {
 	if resp != nil || !errors.Is(err, io.EOF) {
 		t.Errorf("got %v, %v; want nil, EOF", kapi.Log(resp), err)
 	}
+}
+
+func TestDeadlineDuringRetriesOfAPageYieldsNoPartialResponse(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := newNetwork()
+		on(n, func(
+			node int32, req *kafka.DescribeTopicPartitionsRequest, resp *kafka.DescribeTopicPartitionsResponse,
+		) error {
+			if req.Cursor != nil {
+				kwire.Add(&resp.Topics).ErrorCode = kerror.RequestTimedOut
+				return nil
+			}
+			return describeInPages(node, req, resp)
+		})
+		c := n.connect(t, 0)
+
+		resp, err := kapi.Ask(ShortContext(t), c, kafka.NewDescribeTopicPartitionsRequest())
+
+		if resp != nil || !errors.Is(err, context.DeadlineExceeded) {
+			t.Errorf("got %v, %v; want nil and the context's error", kapi.Log(resp), err)
+		}
+	})
 }
 
 func TestResultsMatchByNameWithOrWithoutTopicID(t *testing.T) {

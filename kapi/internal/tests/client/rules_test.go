@@ -129,6 +129,7 @@ func TestHarmfulValuesAreRefused(t *testing.T) {
 	subscription := &kafka.ConsumerProtocolSubscription{Topics: []string{"t"}}
 	bare := string(Must(json.Marshal(Must(subscription.Encode(nil, 1)))))
 	versioned := string(Must(json.Marshal(Must(kwire.AppendVersioned(nil, subscription, 1)))))
+	versionZero := string(Must(json.Marshal(Must(kwire.AppendVersioned(nil, subscription, 0)))))
 	const (
 		first, second = `{"Records": ""}`, `{"Index": 1, "Records": ""}`
 		commit        = `"Topics": [{"Name": "t", "Partitions": [{"CommittedOffset": 0}, {"CommittedOffset": -1}]}]`
@@ -152,6 +153,7 @@ func TestHarmfulValuesAreRefused(t *testing.T) {
 		{"OffsetFetch", `"Groups": [{"GroupId": "g0", "Topics": null}]`, ""},
 		{"JoinGroup", `"ProtocolType": "consumer", "Protocols": [{"Metadata": ` + bare + `}]`, "kwire.AppendVersioned"},
 		{"JoinGroup", `"ProtocolType": "consumer", "Protocols": [{"Metadata": ` + versioned + `}]`, ""},
+		{"JoinGroup", `"ProtocolType": "consumer", "Protocols": [{"Metadata": ` + versionZero + `}]`, ""},
 		{"JoinGroup", `"ProtocolType": "consumer", "Protocols": [{"Metadata": "AAA="}]`, ""},
 		{"JoinGroup", `"ProtocolType": "connect", "Protocols": [{"Metadata": ` + bare + `}]`, ""},
 		{"SyncGroup", `"ProtocolType": "consumer", "Assignments": [{"Assignment": ` + bare + `}]`, "kwire.AppendVersioned"},

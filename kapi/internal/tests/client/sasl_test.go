@@ -107,6 +107,26 @@ func TestSessionIsRenewed(t *testing.T) {
 	})
 }
 
+func TestCallRenewsOnlyOnceIfTheLoginOutlastsTheSession(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const lifetime = 2 * time.Second
+		slow := kapi.SASL{Mechanism: "PLAIN", Exchange: func(_ context.Context, _ string, send func([]byte) ([]byte, error)) error {
+			defer time.Sleep(2 * lifetime)
+			return ErrOf(send([]byte("\x00u\x00p")))
+		}}
+		config, logins := acceptAnyone(slow, lifetime.Milliseconds())
+		conn := Must(config.Open(t.Context(), config.Addrs[0]))
+		defer conn.Close()
+		time.Sleep(lifetime)
+
+		_, err := kapi.Do(conn, kafka.NewMetadataRequest())
+
+		if err != nil || len(logins) != 2 {
+			t.Errorf("got %v after %d logins, want success after 2", err, len(logins))
+		}
+	})
+}
+
 func TestBearer(t *testing.T) {
 	var got []string
 	var s kapi.Server

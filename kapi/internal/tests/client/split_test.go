@@ -440,3 +440,18 @@ func TestItemThatNeedsNewerVersionFailsAlone(t *testing.T) {
 		t.Errorf("got %v, want only partition 0 to fail", kapi.Log(resp))
 	}
 }
+
+// Both groups have the same coordinator.
+func TestGroupsThatNoVersionCarriesTogetherAreSentApart(t *testing.T) {
+	r := recordRequests("OffsetFetch")
+	req := &kafka.OffsetFetchRequest{Groups: []kafka.OffsetFetchRequestGroup{
+		{GroupId: "g0", Topics: []kafka.OffsetFetchRequestTopics{{Name: "t"}}},
+		{GroupId: "g3", Topics: []kafka.OffsetFetchRequestTopics{{TopicId: kwire.UUID{1}}}},
+	}}
+
+	resp, err := kapi.Ask(t.Context(), r.connect(t, 0), req)
+
+	if err != nil || len(resp.Groups) != 2 {
+		t.Errorf("got %v, %v, want both groups", kapi.Log(resp), err)
+	}
+}

@@ -226,18 +226,26 @@ func TestRestartedGatewayServesClientThatKnowsOnlyBrokersPort(t *testing.T) {
 }
 
 func TestGatewayRefusesClientOfNodeThatClusterLacks(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		r := newPortsRig(t)
-		r.options.Nodes = []int32{3}
+	for name, test := range map[string]struct {
+		hosts map[int32]string
+		want  string
+	}{
+		"other nodes":  {map[int32]string{1: "a", 2: "b"}, "the cluster does not name broker 3"},
+		"lookup fails": {nil, "cannot find broker 3: its response to Metadata lists no brokers"},
+	} {
+		RunInBubble(t, name, func(t *testing.T) {
+			r := newPortsRig(t)
+			r.hosts, r.options.Nodes = test.hosts, []int32{3}
 
-		_, err := kapi.Do(r.start().dial(3), orderRequest(-1, "a"))
+			_, err := kapi.Do(r.start().dial(3), orderRequest(-1, "a"))
 
-		if err == nil {
-			t.Error("Produce has succeeded")
-		}
-		r.wantStoredOn()
-		r.log.Want(t, "the cluster does not name broker 3")
-	})
+			if err == nil {
+				t.Error("Produce has succeeded")
+			}
+			r.wantStoredOn()
+			r.log.Want(t, test.want)
+		})
+	}
 }
 
 // The client cannot see the new address, and the old one stays up.

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"net"
+	"sync"
 	"testing"
 	"time"
 
@@ -109,6 +110,45 @@ func TestGatewayResetsOnlyAtTheFirstRequest(t *testing.T) {
 				t.Errorf("the connection has ended with %v; want an orderly end: %v", err, c.isOrderly)
 			}
 		})
+	}
+}
+
+// A closingConn reports that its owner has closed it.
+type closingConn struct {
+	net.Conn
+	onClose func()
+}
+
+func (c closingConn) Close() error {
+	c.onClose()
+	return c.Conn.Close()
+}
+
+func TestGatewayPassesOnAResetThatPrecedesTheFirstRequest(t *testing.T) {
+	toBroker, linkEnded := Must(PipeTo(NewPipedBroker())(t.Context(), "")), make(chan struct{})
+	dial := func(context.Context, string) (net.Conn, error) {
+		dying := dyingConn{toBroker, &net.OpError{Op: "read", Err: errors.New("connection reset by peer")}}
+		return closingConn{dying, sync.OnceFunc(func() { close(linkEnded) })}, nil
+	}
+	server := &kapi.Server{OptionalSASL: true}
+	LogOf(server)
+	kapi.HandleContext(server, func(ctx context.Context, h *Header, req *kafka.HeartbeatRequest, resp *kafka.HeartbeatResponse) error {
+		toBroker.Close()
+		<-linkEnded
+		return onlyForward(ctx, h, req, resp)
+	})
+	WantError(t, server.Forward(kapi.Gateway{Addrs: []string{"memory:0"}, Dial: dial}), nil)
+	defer server.Close()
+	conn := Must(net.Dial("tcp", Listen(t, server, nil)))
+	defer conn.Close()
+	Must(conn.Write(RequestFrameOf(kafka.NewApiVersionsRequest(), 0)))
+	Must(kwire.ReadFrame(conn, nil, 1<<20))
+
+	Must(conn.Write(RequestFrameOf(Heartbeat, 0)))
+	_, err := conn.Read(make([]byte, 1))
+
+	if !errors.As(err, new(*net.OpError)) {
+		t.Errorf("the connection has ended with %v, want a reset", err)
 	}
 }
 

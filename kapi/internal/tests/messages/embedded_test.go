@@ -103,6 +103,16 @@ func TestTopicNamesLikeEmbedded(t *testing.T) {
 	}
 }
 
+func TestTopicNamesReadsSubscriptionOfAFutureVersion(t *testing.T) {
+	version, topics, userData, owned, generation, rack, newField := "0009", "00000001 0001 61", "ffffffff", "00000000", "ffffffff", "ffff", "2a"
+	data := hextest.Bytes(t, version, topics, userData, owned, generation, rack, newField)
+	m := &kafka.JoinGroupRequest{ProtocolType: "consumer", Protocols: []kafka.JoinGroupRequestProtocol{{Metadata: data}}}
+
+	if got := names(t, frameOf(t, m, 5)); !slices.Equal(got, []string{"a"}) {
+		t.Errorf("got %q, want the topic a", got)
+	}
+}
+
 func TestLogShowsEmbedded(t *testing.T) {
 	data, err := kwire.AppendVersioned(nil, &kafka.ConsumerProtocolSubscription{Topics: []string{"orders"}}, 0)
 	if err != nil {
@@ -211,5 +221,14 @@ func TestEmbeddedPathsExist(t *testing.T) {
 				fields = s.Fields
 			}
 		}
+	}
+}
+
+func TestEmbeddedStopsAtBreak(t *testing.T) {
+	group := kafka.DescribeGroupsResponseDescribedGroup{ProtocolType: "consumer"}
+	group.Members = make([]kafka.DescribeGroupsResponseDescribedGroupMember, 2)
+
+	for range kapi.Embedded(&kafka.DescribeGroupsResponse{Groups: []kafka.DescribeGroupsResponseDescribedGroup{group, group}}) {
+		break // which panics if Embedded goes on
 	}
 }

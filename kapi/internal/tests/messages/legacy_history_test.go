@@ -27,6 +27,17 @@ func TestMetadataV0AllTopics(t *testing.T) {
 	WantAnswer(t, &s, "0003 0001 00000007 ffff 00000000", "00000007 00000000 ffffffff 00000000")
 }
 
+func TestListOffsetsV0HasTheOffsetOfAnEmptyPartition(t *testing.T) {
+	var s kapi.Server
+	kapi.Handle(&s, func(_ *Header, _ *history.ListOffsetsRequest, resp *history.ListOffsetsResponse) error {
+		resp.Topics[0].Partitions[0].Offset = 0
+		return nil
+	})
+
+	WantAnswer(t, &s, "0002 0000 00000007 ffff ffffffff 00000001 000174 00000001 00000003 ffffffffffffffff 00000001",
+		"00000007 00000001 000174 00000001 00000003 0000 00000001 0000000000000000")
+}
+
 func TestDescribeConfigsV0(t *testing.T) {
 	configs := []history.DescribeConfigsResponseResourceResult{
 		{Name: "a", ConfigSource: int8(kenum.ConfigSourceDefaultConfig)},

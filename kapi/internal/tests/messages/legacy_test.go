@@ -170,6 +170,10 @@ func TestOldFormLosesNothing(t *testing.T) {
 			fits:    deleteTopic(kafka.DeleteTopicsRequestDeleteTopicState{Name: kwire.StringOf("t")}),
 			refused: deleteTopic(kafka.DeleteTopicsRequestDeleteTopicState{TopicId: kwire.UUID{1}}),
 		},
+		"second member": {
+			fits:    leave(kafka.LeaveGroupRequestMemberIdentity{MemberId: "m"}),
+			refused: &kafka.LeaveGroupRequest{Members: []kafka.LeaveGroupRequestMemberIdentity{{MemberId: "m"}, {MemberId: "n"}}},
+		},
 		"static member": {
 			fits:    leave(kafka.LeaveGroupRequestMemberIdentity{MemberId: "m"}),
 			refused: leave(kafka.LeaveGroupRequestMemberIdentity{GroupInstanceId: kwire.StringOf("i")}),

@@ -60,6 +60,28 @@ func TestLargeRequestsShareTheBudget(t *testing.T) {
 	}
 }
 
+func TestWaitForTheBudgetIsNoStallOfTheClient(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const clients, service = 24, 29 * time.Second // the last one waits for more than ten minutes
+		s, frame := &kapi.Server{MemoryBudget: 1}, LargeProduce()
+		kapi.Handle(s, func(h *Header, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+			time.Sleep(service)
+			return AcknowledgeAll(h, req, resp)
+		})
+
+		codes := make(chan []kerror.Code)
+		for range clients {
+			c := NewPipeClient(t, s)
+			c.Post(frame)
+			go func() { codes <- c.ProduceCodes(1) }()
+		}
+
+		for range clients {
+			WantCodes(t, <-codes, kerror.None)
+		}
+	})
+}
+
 func TestStalledClientLosesItsShareOfTheBudget(t *testing.T) {
 	frame := LargeProduce()
 	tests := []struct {

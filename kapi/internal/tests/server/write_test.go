@@ -2,6 +2,8 @@ package server_test
 
 import (
 	"bytes"
+	"context"
+	"errors"
 	"io"
 	"net"
 	"runtime"
@@ -12,6 +14,7 @@ import (
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/testing/alloc"
 	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kapi/internal/race"
 	. "github.com/kgen-go/kgen/kapi/internal/tests/kapitest"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -90,6 +93,37 @@ func TestSentRecordsAreNotAllocated(t *testing.T) {
 			t.Errorf("a response of 1 MiB allocates %d bytes", got)
 		}
 	})
+}
+
+// A gateway cannot tell a handler's records from those that it has read from a broker.
+func TestUnsentRecordsOfAHandlerCountOnlyInAGateway(t *testing.T) {
+	if race.Enabled {
+		t.Skip("needs a build without the race detector, under which the server copies all records")
+	}
+	unreachable := func(context.Context, string) (net.Conn, error) { return nil, errors.New("connection refused") }
+	for name, isGateway := range map[string]bool{"server": false, "gateway": true} {
+		t.Run(name, func(t *testing.T) {
+			s, stored := &kapi.Server{MemoryBudget: 1, OptionalSASL: true}, newRecords(1<<20)
+			logged := LogOf(s)
+			if isGateway {
+				WantError(t, s.Forward(kapi.Gateway{Addrs: []string{"memory:0"}, Dial: unreachable}), nil)
+			}
+			serveRecords(t, s, func(int32) []byte { return stored })
+			stalled, next := DialTCP(t, s), DialTCP(t, s)
+			Must(stalled.Write(fetchFrame(600, 0, 12))) // more than any small budget tolerates
+			ResponseSize(stalled)
+
+			Must(next.Write(fetchFrame(2, 0, 12)))
+			_, err := kwire.ReadFrame(next, nil, kwire.MaxLen)
+
+			if isDropped := err != nil; isDropped != isGateway {
+				t.Fatalf("reading the next large response: got %v, want an error: %v", err, isGateway)
+			}
+			if isGateway {
+				WantErrorText(t, logged.Take(), "large response dropped")
+			}
+		})
+	}
 }
 
 // The limit includes the iovecs that package net keeps. It excludes stacks, whose size depends on
