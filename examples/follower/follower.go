@@ -18,10 +18,19 @@ var errRetry = errors.New("will try again")
 // requestError marks err with errRetry, unless the broker says that waiting will not help.
 func requestError(err error) error {
 	var refusal *kerror.Error
-	if errors.As(err, &refusal) && !refusal.Code.Retriable() && refusal.Code != kerror.UnknownServerError {
+	if errors.As(err, &refusal) && !mayPass(refusal.Code) {
 		return err
 	}
 	return fmt.Errorf("%w: %w", errRetry, err)
+}
+
+// mayPass reports whether waiting can help. Not all codes of a cluster that is restarting count as retriable.
+func mayPass(code kerror.Code) bool {
+	switch code {
+	case kerror.UnknownServerError, kerror.BrokerNotAvailable, kerror.RebootstrapRequired:
+		return true
+	}
+	return code.Retriable()
 }
 
 // A follower copies a partition to a journal, for as long as the log continues what is in the journal.

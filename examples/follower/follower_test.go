@@ -185,15 +185,22 @@ func TestFollowerStopsWithoutPermission(t *testing.T) {
 }
 
 func TestFollowerContinuesAfterFailedRequest(t *testing.T) {
-	b, path := startBroker(t), filepath.Join(t.TempDir(), "copy")
-	b.apply(add("a b"), refuse(kerror.UnknownServerError))
-	f := start(t, b, path)
-	if err := f.catchUp(t.Context()); !errors.Is(err, errRetry) {
-		t.Fatalf("got the error %v, want %v", err, errRetry)
+	for _, code := range []kerror.Code{
+		kerror.UnknownServerError, kerror.NotLeaderOrFollower, kerror.BrokerNotAvailable, kerror.RebootstrapRequired,
+	} {
+		t.Run(code.String(), func(t *testing.T) {
+			b, path := startBroker(t), filepath.Join(t.TempDir(), "copy")
+			b.apply(add("a b"), refuse(code))
+			f := start(t, b, path)
+			f.cluster.Patience = -1
+			if err := f.catchUp(t.Context()); !errors.Is(err, errRetry) {
+				t.Fatalf("got the error %v, want %v", err, errRetry)
+			}
+
+			b.apply(refuse(kerror.None))
+			wantStop(t, f, "")
+
+			wantValues(t, path, "a b")
+		})
 	}
-
-	b.apply(refuse(kerror.None))
-	wantStop(t, f, "")
-
-	wantValues(t, path, "a b")
 }
