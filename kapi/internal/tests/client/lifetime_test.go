@@ -64,9 +64,9 @@ func (tap *tap) wantOpen(t *testing.T, want int32) {
 // wantOpenFor checks that the only connection is closed after exactly d.
 func (tap *tap) wantOpenFor(t *testing.T, d time.Duration) {
 	t.Helper()
-	time.Sleep(d - 1)
+	time.Sleep(d - time.Nanosecond)
 	tap.wantOpen(t, 1)
-	time.Sleep(1)
+	time.Sleep(time.Nanosecond)
 	tap.wantOpen(t, 0)
 }
 
