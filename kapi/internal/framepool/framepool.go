@@ -26,7 +26,7 @@ const (
 	maxUnproven = 64 << 10
 )
 
-// spares has a pool of weak.Pointer[Buffer] for each class of sizes.
+// spares has a pool of *weak.Pointer[Buffer] for each class of sizes.
 var spares [classes]sync.Pool
 
 // There are four classes for each doubling from minSize to maxSize, so a buffer is less than a quarter too large.
@@ -42,13 +42,13 @@ func classOf(size int) (class, capacity int) {
 // A Buffer holds a frame until Release.
 type Buffer struct {
 	data []byte
-	self weak.Pointer[Buffer]
+	self *weak.Pointer[Buffer] // in its own allocation, or a pool would keep the buffer alive
 }
 
 func get(size int) *Buffer {
 	class, capacity := classOf(size)
 	for {
-		spare, found := spares[class].Get().(weak.Pointer[Buffer])
+		spare, found := spares[class].Get().(*weak.Pointer[Buffer])
 		if !found {
 			break
 		}
@@ -59,7 +59,8 @@ func get(size int) *Buffer {
 	}
 
 	b := &Buffer{data: make([]byte, size, capacity)}
-	b.self = weak.Make(b)
+	self := weak.Make(b)
+	b.self = &self
 	return b
 }
 

@@ -95,11 +95,11 @@ var (
 )
 
 // listFrom returns the version in which a list replaced the legacy fields, or 0.
-func (f *apiForm) listFrom() int16 {
-	if f == nil || f.replaced == "" {
+func (form *apiForm) listFrom() int16 {
+	if form == nil || form.replaced == "" {
 		return 0
 	}
-	return f.before
+	return form.before
 }
 
 // formByKey returns nil for an API that has the same fields in all versions.

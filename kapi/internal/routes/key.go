@@ -52,7 +52,7 @@ func LeaderKeyOf(partition itemlist.Entry) Key {
 // IsByTopicID reports whether k is for a partition whose topic has no name.
 func (k Key) IsByTopicID() bool { return k.TopicID != kwire.UUID{} }
 
-// fault.PartitionLabel identifies the partition of k in an error message.
+// Label identifies the partition of k in an error message.
 func (k Key) Label() string {
 	if k.IsByTopicID() {
 		return fault.PartitionLabel(k.TopicID.String(), k.Number)
