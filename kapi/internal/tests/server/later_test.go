@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"slices"
 	"sync"
@@ -439,6 +440,31 @@ func TestLaterKeepsAcks0BehindAResponseThatCannotBeWritten(t *testing.T) {
 
 		if want := []int32{0, 1, 2}; !slices.Equal(stored, want) {
 			t.Errorf("stored %v, want %v", stored, want)
+		}
+	})
+}
+
+func TestFailureOfAcks0IsLoggedAfterItsClientHasLeft(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var logged []error
+		errStorage, hasLeft := fmt.Errorf("storage: %w", io.EOF), make(chan struct{})
+		s := &kapi.Server{Log: func(err error) { logged = append(logged, err) }}
+		kapi.Handle(s, func(h *Header, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+			if <-hasLeft; sequenceIn(req) == 1 {
+				return errStorage
+			}
+			return AcknowledgeAll(h, req, resp)
+		})
+		c := NewPipeClient(t, s)
+		c.Post(slices.Concat(sequencedFrame(0), RequestFrameOf(SequencedRequest(0, 1, 1), 9)))
+		synctest.Wait()
+
+		c.Close()
+		close(hasLeft)
+		<-c.Ended
+
+		if !errors.Is(errors.Join(logged...), errStorage) {
+			t.Errorf("logged %q, want %q among them", logged, errStorage)
 		}
 	})
 }
