@@ -31,7 +31,7 @@ type Conn struct {
 
 	mu       sync.Mutex // is also held to set a deadline, so that none undoes that of Drain or Abort
 	active   bool       // a request is being handled
-	used     bool       // a request has been handled
+	started  int64      // the requests that have been handled
 	draining bool       // no further request may start
 	cutShort bool       // draining began during a request
 }
@@ -61,7 +61,7 @@ func (c *Conn) SetIdle() bool {
 func (c *Conn) SetActive() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.active, c.used = true, true
+	c.active, c.started = true, c.started+1
 	return !c.draining
 }
 
@@ -84,7 +84,7 @@ func (c *Conn) Drain() {
 	}
 
 	// A response may still be in transit, so interrupt the read and leave the rest to Linger.
-	if !c.used || c.conn.SetReadDeadline(stall.LongAgo) != nil {
+	if c.started == 0 || c.conn.SetReadDeadline(stall.LongAgo) != nil {
 		c.conn.Close()
 	}
 }
@@ -107,7 +107,7 @@ func (c *Conn) Close() { c.closeOnce.Do(func() { c.conn.Close() }) }
 // A later Close is no rejection: a program may close the connection because the client has
 // disconnected, and that client's requests with Acks 0 must still be served.
 func (c *Conn) IsRejected() bool {
-	if c.used { // only the caller's goroutine sets it
+	if c.started > 0 { // only the caller's goroutine sets it
 		return false
 	}
 

@@ -63,6 +63,19 @@ func (c *Conn) EndWrite() {
 	c.respondedAt = c.writeStall.Now()
 }
 
+// EndWhenQuiet interrupts the connection once no request has run for a second or two. No write may follow.
+func (c *Conn) EndWhenQuiet() {
+	var wasIdle bool // at the previous check
+	var started int64
+	c.writeStall.StartUnless(time.Second, func() (isExcused bool) {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		isQuiet := wasIdle && started == c.started
+		wasIdle, started = !c.active && !c.isOverlapping(), c.started
+		return !isQuiet
+	})
+}
+
 // Reading returns the transfer of a large request from r, which reads the connection.
 func (c *Conn) Reading(r io.Reader) budget.Transfer {
 	fill := func(part []byte) (int, error) { return io.ReadFull(r, part) }

@@ -468,3 +468,40 @@ func TestFailureOfAcks0IsLoggedAfterItsClientHasLeft(t *testing.T) {
 		}
 	})
 }
+
+// A brokenWriter claims that the client has left, although its reads go on.
+type brokenWriter struct{ net.Conn }
+
+func (brokenWriter) Write([]byte) (int, error) { return 0, io.ErrClosedPipe }
+
+func TestConnectionThatCannotBeWrittenEndsOnceItsRequestsAreServed(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var stored []int32
+		s := new(kapi.Server)
+		handleLater(s, func(_ context.Context, sequence int32, earlier error) error {
+			if time.Sleep(time.Minute); earlier == nil {
+				stored = append(stored, sequence)
+			}
+			return earlier
+		})
+		client, conn := net.Pipe()
+		defer client.Close()
+		var want []int32
+		var frames []byte
+		for sequence := range int32(40) { // more than can overlap
+			acks := int16(0)
+			if sequence == 0 {
+				acks = 1
+			}
+			want = append(want, sequence)
+			frames = append(frames, RequestFrameOf(SequencedRequest(acks, sequence, 1000), 9)...)
+		}
+		go client.Write(frames)
+
+		s.ServeConn(brokenWriter{conn})
+
+		if !slices.Equal(stored, want) {
+			t.Errorf("stored %v, want %v", stored, want)
+		}
+	})
+}
