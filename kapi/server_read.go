@@ -35,6 +35,7 @@ func (call *serverCall) receive() bool {
 		c.reportReadError(ctx, err)
 		return false
 	}
+	c.state.SetReceiving()
 
 	if call.isBare = c.sasl.ExpectsBareToken(); call.isBare {
 		start = []byte(auth.BareHeader)

@@ -14,6 +14,7 @@ import (
 	"errors"
 	"net"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/kgen-go/kgen/kapi/internal/stall"
@@ -28,6 +29,8 @@ type Conn struct {
 
 	readStall, writeStall *stall.Timer
 	respondedAt           time.Time // when the last response was written; writes never overlap
+
+	receiving atomic.Bool // a request has begun to arrive, and is not yet active
 
 	mu       sync.Mutex // is also held to set a deadline, so that none undoes that of Drain or Abort
 	active   bool       // a request is being handled
@@ -57,11 +60,15 @@ func (c *Conn) SetIdle() bool {
 	return !c.draining
 }
 
+// SetReceiving records that a request has begun to arrive. The server may make it wait before it reads the rest.
+func (c *Conn) SetReceiving() { c.receiving.Store(true) }
+
 // SetActive records that a request is being handled, and reports whether to go on.
 func (c *Conn) SetActive() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.active, c.started = true, c.started+1
+	c.receiving.Store(false)
 	return !c.draining
 }
 

@@ -63,15 +63,16 @@ func (c *Conn) EndWrite() {
 	c.respondedAt = c.writeStall.Now()
 }
 
-// EndWhenQuiet interrupts the connection once no request has run for a second or two. No write may follow.
+// EndWhenQuiet interrupts the connection once no request has arrived or run for a second or two. No write may follow.
 func (c *Conn) EndWhenQuiet() {
 	var wasIdle bool // at the previous check
 	var started int64
 	c.writeStall.StartUnless(time.Second, func() (isExcused bool) {
 		c.mu.Lock()
 		defer c.mu.Unlock()
-		isQuiet := wasIdle && started == c.started
-		wasIdle, started = !c.active && !c.isOverlapping(), c.started
+		isIdle := !c.receiving.Load() && !c.active && !c.isOverlapping()
+		isQuiet := wasIdle && isIdle && started == c.started
+		wasIdle, started = isIdle, c.started
 		return !isQuiet
 	})
 }

@@ -505,3 +505,27 @@ func TestConnectionThatCannotBeWrittenEndsOnceItsRequestsAreServed(t *testing.T)
 		}
 	})
 }
+
+func TestConnectionThatCannotBeWrittenOutlastsAWaitBeforeARequestIsRead(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var stored []int32
+		s := &kapi.Server{CheckRequest: func(context.Context, kafka.Key, int16, int) error {
+			time.Sleep(time.Minute)
+			return nil
+		}}
+		kapi.Handle(s, func(h *Header, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+			stored = append(stored, sequenceIn(req))
+			return AcknowledgeAll(h, req, resp)
+		})
+		client, conn := net.Pipe()
+		defer client.Close()
+		unbuffered := RequestFrameOf(SequencedRequest(0, 1, 20_000), 9)
+		go client.Write(slices.Concat(sequencedFrame(0), unbuffered))
+
+		s.ServeConn(brokenWriter{conn})
+
+		if want := []int32{0, 1}; !slices.Equal(stored, want) {
+			t.Errorf("stored %v, want %v", stored, want)
+		}
+	})
+}
