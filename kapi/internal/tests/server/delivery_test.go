@@ -302,7 +302,8 @@ func TestInterruptedResponseAffectsNoOtherClient(t *testing.T) {
 				s.interruptResponse(c, interrupt)
 
 				err := s.nextLogged()
-				isFromWrite := strings.HasPrefix(err.Error(), "write") // or writev
+				op, _, _ := strings.Cut(err.Error(), " ")
+				isFromWrite := op == "write" || op == "writev" || op == "wsasend"
 				if !isFromWrite || errors.Is(err, os.ErrDeadlineExceeded) != (name == "Timeout") {
 					t.Errorf("logged %q, want the error of Write", err)
 				}
