@@ -5,6 +5,7 @@ import (
 	"context"
 	"net"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -248,7 +249,10 @@ func TestGatewayReusesOnlyFramesThatTheProgramDoesNotSee(t *testing.T) {
 	}
 	allow := func(_ *kapi.Server, g *kapi.Gateway, seen *seen) {
 		g.Tenant = func(context.Context) string { return "red" }
+		var mu sync.Mutex // a response overlaps with the next request
 		g.Allow = func(_ context.Context, _ kreflect.Entity, name string) bool {
+			mu.Lock()
+			defer mu.Unlock()
 			seen.names = append(seen.names, name)
 			return true
 		}
