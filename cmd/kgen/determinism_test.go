@@ -63,7 +63,7 @@ func runQuietly(t *testing.T, dir string, env []string, name string, args ...str
 func determinismModule(t *testing.T) (dir string, schemas []string) {
 	t.Helper()
 	dir = t.TempDir()
-	writeFile(t, filepath.Join(dir, "go.mod"), "module example.com/downstream\n\ngo 1.25.0\n")
+	writeFile(t, filepath.Join(dir, "go.mod"), "module example.com/downstream\n\ngo 1.27.0\n")
 	writeFile(t, filepath.Join(dir, "out", "doc.go"),
 		"// Package out is for the test.\npackage out\n\n//go:generate kgen -schemas ../schemas\n")
 

@@ -16,7 +16,7 @@ func (c *checker) checkWrapper(name *ast.Ident) {
 
 	value := withoutAddress(c.assignedValue(name))
 	literal, _ := value.(*ast.CompositeLit)
-	elements := keyedElements(literal) // from Go 1.27 on, these can be fields of an embedded message
+	elements := keyedElements(literal) // these can be fields of an embedded message
 	switch {
 	case literal != nil && len(elements) == len(literal.Elts): // T{} or T{key: value}
 	case c.isNewOfType(value):

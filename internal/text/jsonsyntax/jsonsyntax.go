@@ -32,9 +32,8 @@ func Correct(err error, text []byte) error {
 	}
 
 	spellings := []string{
-		strconv.QuoteRune(rune(text[at])), // up to Go 1.26
-		fmt.Sprintf(`'\x%02x'`, text[at]), // Go 1.27, if its buffer ends inside the character
-		strconv.QuoteRune(r),              // Go 1.27, even if that is invisible
+		fmt.Sprintf(`'\x%02x'`, text[at]), // if the decoder's buffer ends inside the character
+		strconv.QuoteRune(r),              // even if that is invisible
 	}
 	for _, spelling := range spellings {
 		if wrong := "invalid character " + spelling; strings.Contains(err.Error(), wrong) {
