@@ -188,7 +188,7 @@ func (g *grammar) readType(f *layouts.Field, rule string) error {
 	}
 	f.Type = "struct"
 	f.Null = rangeIf(match[1] != "", f.Versions)
-	for _, use := range strings.Fields(match[2]) {
+	for use := range strings.FieldsSeq(match[2]) {
 		field, err := g.readField(use)
 		if err != nil {
 			return err

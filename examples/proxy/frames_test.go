@@ -29,7 +29,7 @@ func TestConnectionsDoNotShareFrames(t *testing.T) {
 	p := new(Proxy)
 	t.Cleanup(p.Close)
 
-	for _, letter := range strings.Split("abcdefgh", "") {
+	for letter := range strings.SplitSeq("abcdefgh", "") {
 		t.Run(letter, func(t *testing.T) {
 			t.Parallel()
 			l := connect(t, p)

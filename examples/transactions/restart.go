@@ -39,12 +39,10 @@ func keepCopying(ctx context.Context, config kapi.Config, name string, from, to 
 
 // shouldRestart reports whether err is a retriable code, a network error or a timeout.
 func shouldRestart(err error) bool {
-	var failure *kerror.Error
-	if errors.As(err, &failure) {
+	if failure, ok := errors.AsType[*kerror.Error](err); ok {
 		return failure.Code.Retriable()
 	}
-	var corrupt *records.Error // can wrap a decompressor's io.ErrUnexpectedEOF
-	if errors.As(err, &corrupt) {
+	if _, isCorrupt := errors.AsType[*records.Error](err); isCorrupt { // it can wrap a decompressor's io.ErrUnexpectedEOF
 		return false
 	}
 

@@ -9,7 +9,7 @@ import (
 
 func TestLatest(t *testing.T) {
 	remote := git.Remote{Tags: map[string]string{}, Branches: map[string]string{"1.2.0": "a", "1.10": "a"}}
-	for _, tag := range strings.Fields("1.9.0 v1.10.0 1.10.0-rc1 1.10.0-fork.1 1.10.0-rc1-fork 2.0.0-RC2 2.0.0-beta.1 2.0.0-alpha show") {
+	for tag := range strings.FieldsSeq("1.9.0 v1.10.0 1.10.0-rc1 1.10.0-fork.1 1.10.0-rc1-fork 2.0.0-RC2 2.0.0-beta.1 2.0.0-alpha show") {
 		remote.Tags[tag] = "a"
 	}
 

@@ -44,14 +44,12 @@ func TestKafkaGoSubscriptionIsRenamed(t *testing.T) {
 		Topics:  []string{"orders"},
 		Dialer: &kafkago.Dialer{DialFunc: func(context.Context, string, string) (net.Conn, error) {
 			client, proxy := net.Pipe()
-			proxies.Add(1)
-			go func() {
-				defer proxies.Done()
+			proxies.Go(func() {
 				defer proxy.Close()
 				if err := renameTopics(proxy, b); !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrClosedPipe) {
 					t.Error(err)
 				}
-			}()
+			})
 			return client, nil
 		}},
 	})

@@ -133,16 +133,14 @@ func measure(b *testing.B, goroutines int, call func(ctx context.Context, gorout
 	var calls atomic.Int64
 	var wg sync.WaitGroup
 	for i := range goroutines {
-		wg.Add(1)
-		go func() {
-			defer wg.Done()
+		wg.Go(func() {
 			for calls.Add(1) <= int64(b.N) {
 				if err := call(ctx, i); err != nil {
 					b.Error(err)
 					return
 				}
 			}
-		}()
+		})
 	}
 	wg.Wait()
 }

@@ -88,8 +88,7 @@ func (c *Command) Start(args []string, std Stdio) error {
 		err = opts.Run(std)
 	}
 
-	var usage *UsageError
-	if errors.As(err, &usage) {
+	if usage, ok := errors.AsType[*UsageError](err); ok {
 		usage.Command = c.Name()
 	}
 	return err

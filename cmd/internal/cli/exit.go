@@ -21,8 +21,7 @@ func Report(stderr io.Writer, err error) int {
 
 	printError(stderr, err)
 
-	var usage *base.UsageError
-	if errors.As(err, &usage) {
+	if usage, ok := errors.AsType[*base.UsageError](err); ok {
 		fmt.Fprintf(stderr, "Run '%s' for usage.\n", strings.TrimSpace(base.Program+" help "+usage.Command))
 	}
 	return 2

@@ -54,8 +54,7 @@ func Example_wrongType() {
 	input := `{"topics": [{"partitions": [{"fetch_offset": "42"}]}]}`
 	err := json.Unmarshal([]byte(input), fetch.NewFetchRequest())
 
-	var typeErr *json.UnmarshalTypeError
-	if errors.As(err, &typeErr) {
+	if typeErr, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
 		fmt.Println(typeErr.Field, typeErr.Offset)
 	}
 	// Output: topics.partitions.fetch_offset 49

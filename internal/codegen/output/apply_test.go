@@ -29,13 +29,11 @@ func TestApplyAtOnce(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "out")
 	var wg sync.WaitGroup
 	for i := range 16 {
-		wg.Add(1)
-		go func() {
-			defer wg.Done()
+		wg.Go(func() {
 			if _, err := Apply(t.Context(), dir, contents(40, fmt.Sprint("run ", i%2)), nil); err != nil {
 				t.Error(err)
 			}
-		}()
+		})
 	}
 	wg.Wait()
 

@@ -39,8 +39,7 @@ func readHex(text string) ([]byte, error) {
 
 	digits := strings.Join(groups, "")
 	b, err := hex.DecodeString(digits)
-	var wrong hex.InvalidByteError
-	if errors.As(err, &wrong) {
+	if wrong, ok := errors.AsType[hex.InvalidByteError](err); ok {
 		return nil, fmt.Errorf("found %q", byte(wrong))
 	}
 	switch {
@@ -112,7 +111,7 @@ func readMarked(text, mark string) ([]byte, error) {
 	}
 
 	var dst []byte
-	for _, word := range strings.Fields(text) {
+	for word := range strings.FieldsSeq(text) {
 		digits, found := strings.CutPrefix(word, mark)
 		n, err := strconv.ParseUint(digits, 16, 8)
 		// An escape has exactly two digits, but a number may omit a leading zero.

@@ -116,7 +116,7 @@ func newMessagePart(catalog *layout.Catalog, m *model.Message) messagePart {
 		part.Versions = append(part.Versions, version)
 	}
 
-	for _, paragraph := range strings.Split(strings.Join(documentation(m), "\n"), "\n\n") {
+	for paragraph := range strings.SplitSeq(strings.Join(documentation(m), "\n"), "\n\n") {
 		if paragraph != "" {
 			part.History = append(part.History, printableLines(paragraph))
 		}

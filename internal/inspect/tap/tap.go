@@ -123,11 +123,9 @@ func (t *Tap) listen(address, broker string) (port int, err error) {
 	t.listeners = append(t.listeners, l)
 	t.log(fmt.Sprintf("%s leads to broker %s", l.Addr(), broker))
 
-	t.running.Add(1)
-	go func() {
-		defer t.running.Done()
+	t.running.Go(func() {
 		t.accept(l, broker)
-	}()
+	})
 	return port, nil
 }
 
@@ -166,11 +164,9 @@ func (t *Tap) accept(l net.Listener, broker string) {
 			continue
 		}
 
-		t.running.Add(1)
-		go func() {
-			defer t.running.Done()
+		t.running.Go(func() {
 			t.serve(client, broker)
-		}()
+		})
 	}
 }
 
@@ -200,11 +196,9 @@ func (t *Tap) serve(client net.Conn, broker string) {
 	f := newForwarder(t, number, client, server)
 	var both sync.WaitGroup
 	for _, forward := range []func(){f.requests, f.responses} {
-		both.Add(1)
-		go func() {
-			defer both.Done()
+		both.Go(func() {
 			forward()
-		}()
+		})
 	}
 	both.Wait()
 

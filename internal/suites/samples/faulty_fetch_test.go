@@ -65,8 +65,7 @@ func (m *fetch) GetReplicaState() kafka.FetchRequestReplicaState {
 
 func (m *fetch) Encode(dst []byte, version int16) ([]byte, error) {
 	b, err := m.correct().Encode(dst, version)
-	var e *kwire.Error
-	if errors.As(err, &e) {
+	if e, ok := errors.AsType[*kwire.Error](err); ok {
 		return m.refuse(b, e)
 	}
 
@@ -140,8 +139,7 @@ func (m *fetch) DecodeIn(arena *kwire.Arena, src []byte, version int16, flags kw
 
 	hadFailed := failed == m
 	failed = nil
-	var e *kwire.Error
-	if errors.As(m.correct().DecodeIn(arena, src, version, flags), &e) {
+	if e, ok := errors.AsType[*kwire.Error](m.correct().DecodeIn(arena, src, version, flags)); ok {
 		failed = m
 		switch planted {
 		case "a wrong path when decoding":

@@ -1,7 +1,7 @@
 // Package jsonsyntax names the character at which a text stops being JSON. For {“a”: 1},
-// encoding/json takes the first byte of the quote for a character:
+// encoding/json can take the first byte of the quote for a character:
 //
-//	invalid character 'â' looking for beginning of object key string
+//	invalid character '\xe2' looking for beginning of object key string
 //
 // [Correct] turns that into:
 //

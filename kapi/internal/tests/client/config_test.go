@@ -61,9 +61,8 @@ func TestTLS(t *testing.T) {
 		t.Error(err)
 	}
 
-	var unknown x509.UnknownAuthorityError
 	_, err = (kapi.Config{TLS: &tls.Config{RootCAs: x509.NewCertPool()}}).Open(t.Context(), addr)
-	if !errors.As(err, &unknown) {
+	if _, ok := errors.AsType[x509.UnknownAuthorityError](err); !ok {
 		t.Errorf("unknown certificate: got error %v", err)
 	}
 

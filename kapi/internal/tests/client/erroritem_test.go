@@ -130,7 +130,7 @@ func itemsByAPI() map[string][]string {
 
 	byAPI := map[string][]string{}
 	add := func(apis string, items ...string) {
-		for _, api := range strings.Fields(apis) {
+		for api := range strings.FieldsSeq(apis) {
 			byAPI[api] = items
 		}
 	}

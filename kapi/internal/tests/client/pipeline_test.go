@@ -391,7 +391,7 @@ func TestPrintingLiveConn(t *testing.T) {
 	})
 	defer wait()
 
-	for _, verb := range strings.Fields("%v %+v %#v %s %d") {
+	for verb := range strings.FieldsSeq("%v %+v %#v %s %d") {
 		if got, want := fmt.Sprintf(verb, conn), "kapi.Conn(memory:0)"; got != want {
 			t.Errorf("%s printed %q, want %q", verb, got, want)
 		}

@@ -418,7 +418,7 @@ func TestPasswordIsNeverPrinted(t *testing.T) {
 	defer c.Close()
 
 	for _, value := range []any{config, &config, config.SASL, &config.SASL, c, Must(c.Any(t.Context()))} {
-		for _, verb := range strings.Fields("%v %+v %#v %s %q %x %d %t %f %c") {
+		for verb := range strings.FieldsSeq("%v %+v %#v %s %q %x %d %t %f %c") {
 			text := fmt.Sprintf(verb, value)
 			asBytes := strings.Trim(strings.TrimPrefix(fmt.Sprintf(verb, []byte(password)), "[]byte"), `[]{}"`)
 			if strings.Contains(text, password) || strings.Contains(text, asBytes) {
@@ -442,7 +442,7 @@ func TestConnectionsHoldNoPrintablePassword(t *testing.T) {
 	}
 	asBytes := strings.Trim(fmt.Sprint([]byte(password)), "[]")
 	for _, value := range []any{c, conn, service{c, conn}} {
-		for _, verb := range strings.Fields("%v %+v %s %d %p %w") {
+		for verb := range strings.FieldsSeq("%v %+v %s %d %p %w") {
 			text := fmt.Sprintf(verb, value)
 			if strings.Contains(text, password) || strings.Contains(text, asBytes) {
 				t.Errorf("%s of %T reveals the password", verb, value)

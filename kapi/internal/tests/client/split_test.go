@@ -300,9 +300,7 @@ func TestConcurrentUse(t *testing.T) {
 
 	var all sync.WaitGroup
 	for i := range 8 {
-		all.Add(1)
-		go func() {
-			defer all.Done()
+		all.Go(func() {
 			for j := range 20 {
 				group := fmt.Sprint("g", (i+j)%3+1)
 				if _, err := kapi.Ask(t.Context(), c.Cluster, &kafka.HeartbeatRequest{GroupId: group}); err != nil {
@@ -316,7 +314,7 @@ func TestConcurrentUse(t *testing.T) {
 					t.Error(err)
 				}
 			}
-		}()
+		})
 	}
 	all.Wait()
 

@@ -242,8 +242,7 @@ func TestGatewayForwardsEveryVersionWithoutLeakingAddresses(t *testing.T) {
 }
 
 func firstCodeIn(resp kwire.Message) string {
-	var coded *kerror.Error
-	if errors.As(kapi.Err(resp), &coded) {
+	if coded, ok := errors.AsType[*kerror.Error](kapi.Err(resp)); ok {
 		return coded.Code.String()
 	}
 	return "none"

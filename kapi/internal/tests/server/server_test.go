@@ -479,9 +479,7 @@ func TestServerLock(t *testing.T) {
 
 	var all sync.WaitGroup
 	for range 4 {
-		all.Add(1)
-		go func() {
-			defer all.Done()
+		all.Go(func() {
 			conn, err := kapi.Dial(t.Context(), addr, "test")
 			if err != nil {
 				t.Error(err)
@@ -493,7 +491,7 @@ func TestServerLock(t *testing.T) {
 					t.Error(err)
 				}
 			}
-		}()
+		})
 	}
 	all.Wait()
 
