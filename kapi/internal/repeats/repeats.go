@@ -74,24 +74,73 @@ var described lazy.Value[map[kafka.Key][]itemPath]
 // Check returns an error if req names an item too often.
 func Check(key kafka.Key, req kwire.Message) error {
 	for _, path := range described.Get(describedItems)[key] {
-		if apis.BelongsTo(req, key) && !path.countMentions(byname.Body(req), 0, map[uint64]uint8{}) {
+		if apis.BelongsTo(req, key) && !path.isWithinLimit(byname.Body(req)) {
 			return fmt.Errorf("%v request refused, because it names an item in %s more than %d times", key, path[0].list, maxMentions)
 		}
 	}
 	return nil
 }
 
-// countMentions counts the items in v by their hashes, and reports whether all are within the limit.
-// outer is the hash of v.
-func (path itemPath) countMentions(v reflect.Value, outer uint64, mentions map[uint64]uint8) bool {
-	if len(path) == 0 || byname.Len(v.FieldByName(path[0].list)) == 0 {
-		mentions[outer]++
-		return mentions[outer] <= maxMentions
+// isWithinLimit reports whether body names no item on the path more than maxMentions times.
+func (path itemPath) isWithinLimit(body reflect.Value) bool {
+	w := make(walk, len(path))
+	for i, l := range path {
+		w[i].list.Name = l.list
+		for _, key := range l.keys {
+			w[i].keys = append(w[i].keys, byname.Column{Name: key})
+		}
 	}
 
-	list := v.FieldByName(path[0].list)
+	items := w.countItems(body) // growing the map would take longer than all the rest
+	return items <= maxMentions || w.countMentions(body, 0, make(map[uint64]uint8, items))
+}
+
+// A walk is an itemPath in one request. It looks up each field by its name only once.
+type walk []walkLevel
+
+type walkLevel struct {
+	list byname.Column
+	keys []byname.Column
+}
+
+// next returns the list that w leads to from v, or an invalid value if v is an item.
+func (w walk) next(v reflect.Value) (list reflect.Value) {
+	if len(w) == 0 {
+		return reflect.Value{}
+	}
+	if list = w[0].list.Of(v); byname.Len(list) == 0 {
+		return reflect.Value{}
+	}
+	return list
+}
+
+// countItems returns the number of items in v, with their repeats.
+func (w walk) countItems(v reflect.Value) (n int) {
+	list := w.next(v)
+	switch {
+	case !list.IsValid():
+		return 1
+	case len(w) == 1:
+		return list.Len()
+	}
 	for i := range list.Len() {
-		if elem := list.Index(i); !path[1:].countMentions(elem, path[0].hash(outer, elem), mentions) {
+		n += w[1:].countItems(list.Index(i))
+	}
+	return n
+}
+
+// countMentions counts the items in v by their hashes, and reports whether all are within the limit.
+// outer is the hash of v.
+func (w walk) countMentions(v reflect.Value, outer uint64, mentions map[uint64]uint8) bool {
+	list := w.next(v)
+	if !list.IsValid() {
+		n := mentions[outer] + 1
+		mentions[outer] = n
+		return n <= maxMentions
+	}
+
+	for i := range list.Len() {
+		if elem := list.Index(i); !w[1:].countMentions(elem, w[0].hash(outer, elem), mentions) {
 			return false
 		}
 	}
@@ -99,12 +148,12 @@ func (path itemPath) countMentions(v reflect.Value, outer uint64, mentions map[u
 }
 
 // hash identifies an element of the list, within the one that has the hash outer.
-func (l itemLevel) hash(outer uint64, elem reflect.Value) uint64 {
+func (l *walkLevel) hash(outer uint64, elem reflect.Value) uint64 {
 	if l.keys == nil {
 		return hashAfter(outer, elem)
 	}
-	for _, name := range l.keys {
-		outer = hashAfter(outer, elem.FieldByName(name))
+	for i := range l.keys {
+		outer = hashAfter(outer, l.keys[i].Of(elem))
 	}
 	return outer
 }
@@ -113,17 +162,17 @@ var itemSeed = maphash.MakeSeed()
 
 // hashAfter extends a hash by a string, a number or a UUID.
 func hashAfter(hash uint64, v reflect.Value) uint64 {
-	type input struct {
-		hash   uint64
-		text   string
-		number int64
-		id     kwire.UUID
+	type pair struct{ hash, value uint64 }
+	var value uint64
+	switch {
+	case v.CanInt():
+		value = uint64(v.Int())
+	case v.Kind() == reflect.Array:
+		value = maphash.Comparable(itemSeed, byname.UUID(v))
+	default:
+		value = maphash.String(itemSeed, byname.String(v).Value)
 	}
-	in := input{hash: hash, text: byname.String(v).Value, number: byname.Int(v)}
-	if v.Kind() == reflect.Array {
-		in.id = byname.UUID(v)
-	}
-	return maphash.Comparable(itemSeed, in)
+	return maphash.Comparable(itemSeed, pair{hash, value})
 }
 
 // DropTopics leaves each name and each ID in a Metadata request once. A handler may go by either.
