@@ -95,7 +95,6 @@ public final class GeneratorTool {
         }
         // These classes have moved to other packages since the generator was released.
         String source = text.toString()
-            .replace("import org.apache.kafka.common.record.", "import org.apache.kafka.common.record.internal.")
             .replace("import org.apache.kafka.common.utils.ByteUtils", "import org.apache.kafka.common.utils.internals.ByteUtils")
             .replace("import org.apache.kafka.common.utils.Implicit", "import org.apache.kafka.common.utils.internals.Implicit");
         return new Compiler.Source(PACKAGE + '.' + generator.outputName(spec), source);

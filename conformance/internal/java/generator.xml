@@ -13,7 +13,7 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>generator</artifactId>
-      <version>3.9.1</version>
+      <version>4.3.1</version>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
