@@ -142,7 +142,7 @@ func copyJars(dir, artifact string, versions []string) error {
 		return err
 	}
 
-	out, err := Maven("-f", project, "dependency:copy", "-DoutputDirectory="+partial, "-Dmdep.useBaseVersion=true")
+	out, err := Maven("-f", project, DependencyPlugin+":copy", "-DoutputDirectory="+partial, "-Dmdep.useBaseVersion=true")
 	if err != nil {
 		coordinates := group + ":" + artifact + ":" + strings.Join(versions, ",")
 		if strings.Contains(string(out), "Could not find artifact") {

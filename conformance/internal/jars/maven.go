@@ -8,6 +8,9 @@ import (
 	"github.com/rogpeppe/go-internal/lockedfile"
 )
 
+// DependencyPlugin is the plugin that downloads jars. Append a goal, such as ":copy".
+const DependencyPlugin = "org.apache.maven.plugins:maven-dependency-plugin:3.11.0"
+
 // Maven runs mvn quietly and returns its combined output. Calls are serialized across
 // processes, because concurrent downloads can corrupt the local repository (MNG-2802).
 func Maven(args ...string) ([]byte, error) {

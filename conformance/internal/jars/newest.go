@@ -78,7 +78,7 @@ func fetchNewest(dir, line string) error {
 		return err
 	}
 
-	out, err := Maven("-U", "-f", project, "dependency:copy-dependencies",
+	out, err := Maven("-U", "-f", project, DependencyPlugin+":copy-dependencies",
 		"-DincludeArtifactIds=kafka-clients", "-DoutputDirectory="+dir)
 	switch {
 	case err == nil:

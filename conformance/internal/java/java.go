@@ -104,7 +104,7 @@ func Generator(ctx context.Context, heap string, args ...string) (*exec.Cmd, err
 func command(ctx context.Context, jars, heap, class string, args []string) (*exec.Cmd, error) {
 	for _, program := range []string{"java", "javac"} {
 		if _, err := exec.LookPath(program); err != nil {
-			return nil, fmt.Errorf("%s is missing: install a JDK of version 17 or later, such as the package openjdk-17-jdk-headless: %w",
+			return nil, fmt.Errorf("%s is missing: install a JDK of version 25 or later, such as the package openjdk-25-jdk-headless: %w",
 				program, err)
 		}
 	}
@@ -204,12 +204,13 @@ func Jars() (string, error) {
 // fetch downloads the dependencies of a Maven project in this directory to dir.
 func fetch(dir, project string, options ...string) error {
 	if _, err := exec.LookPath("mvn"); err != nil {
-		return fmt.Errorf("mvn is missing: install Maven, such as the package maven, or set KGEN_KAFKA_JARS to a directory with Kafka's jars: %w",
+		return fmt.Errorf("mvn is missing: install Maven 3.10 or later, or set KGEN_KAFKA_JARS to a directory with Kafka's jars: %w",
 			err)
 	}
 
-	out, err := jars.Maven(append([]string{"-f", filepath.Join(sourceDir(), project),
-		"dependency:copy-dependencies", "-DincludeScope=runtime", "-DoutputDirectory=" + dir}, options...)...)
+	// The phase validate checks the versions of Java and Maven that the project requires.
+	out, err := jars.Maven(append([]string{"-f", filepath.Join(sourceDir(), project), "validate",
+		jars.DependencyPlugin + ":copy-dependencies", "-DincludeScope=runtime", "-DoutputDirectory=" + dir}, options...)...)
 	if err != nil {
 		return fmt.Errorf("downloading the dependencies of %s with Maven: %w\n%s", project, err, out)
 	}
@@ -241,7 +242,7 @@ func compiled(jars, source string) (string, error) {
 	}
 	return classes, once(classes, func(dir string) error {
 		// Javac exits before the JVM's optimizing compiler pays off, and no program needs an annotation processor.
-		return run("javac", "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-proc:none",
+		return run("javac", "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-proc:none", "--release", "25",
 			"-cp", jars, "-sourcepath", sourceDir(), "-d", dir, source)
 	})
 }
