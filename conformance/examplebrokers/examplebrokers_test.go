@@ -34,12 +34,14 @@ func (b broker) args() []string {
 func TestClients(t *testing.T) {
 	brokers := map[string]func(*testing.T) broker{"server": startServer, "fakebroker": startFakeBroker}
 	clients := map[string]func(*testing.T, broker){
-		"java":         testJava,
-		"librdkafka":   testLibrdkafka,
-		"kafka-python": func(t *testing.T, b broker) { testPython(t, b, "kafka-python") },
-		"aiokafka":     func(t *testing.T, b broker) { testPython(t, b, "aiokafka") },
-		"franz-go":     testFranzGo,
-		"sarama":       testSarama,
+		"java":             testJava,
+		"librdkafka":       testLibrdkafka,
+		"kafka-python":     testPython("kafka-python", "requirements.txt"),
+		"aiokafka":         testPython("aiokafka", "requirements.txt"),
+		"old-kafka-python": testPython("kafka-python", "requirements-old.txt"),
+		"old-aiokafka":     testPython("aiokafka", "requirements-old.txt"),
+		"franz-go":         testFranzGo,
+		"sarama":           testSarama,
 	}
 
 	for brokerName, start := range brokers {
@@ -86,8 +88,12 @@ func testLibrdkafka(t *testing.T, b broker) {
 	python.Install(t, "../librdkafka/testdata/requirements.txt").Run(t, "testdata/librdkafka.py", b.addr, topic)
 }
 
-func testPython(t *testing.T, b broker, client string) {
-	python.Install(t, "testdata/requirements.txt").Run(t, append([]string{"testdata/clients.py", client}, b.args()...)...)
+// testPython returns the test of a client, in the release that a file in testdata names.
+func testPython(client, requirements string) func(*testing.T, broker) {
+	return func(t *testing.T, b broker) {
+		packages := python.Install(t, "testdata/"+requirements)
+		packages.Run(t, append([]string{"testdata/clients.py", client}, b.args()...)...)
+	}
 }
 
 func check(t *testing.T, err error) {

@@ -36,7 +36,7 @@ func tryLibrdkafka(ctx context.Context, t *testing.T, addr string, logins []logi
 // tryOldClient uses a Python client that sends SaslHandshake 0.
 func tryOldClient(name string) tryFunc {
 	return func(ctx context.Context, t *testing.T, addr string, logins []login) map[string]string {
-		packages := python.Install(t, "../examplebrokers/testdata/requirements.txt")
+		packages := python.Install(t, "../examplebrokers/testdata/requirements-old.txt")
 		return tryProgram(t, packages.Command(ctx, "testdata/old_clients.py", name), addr, logins)
 	}
 }

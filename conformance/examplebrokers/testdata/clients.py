@@ -1,25 +1,30 @@
 """Produces to an empty topic and consumes from it: clients.py CLIENT ADDRESS TOPIC [GROUP].
 
-Without a group, the consumer assigns itself the partition. Both clients begin with Metadata v0.
+Without a group, the consumer assigns itself the partition. It runs with the clients
+of both requirements.txt and requirements-old.txt.
 """
 
 import asyncio
 import sys
-from typing import Optional
+from importlib.metadata import version
 
 import aiokafka
-import six
 
-# The copy of six in kafka-python 2.0.2 does not load on Python 3.12 and later.
-sys.modules["kafka.vendor.six.moves"] = six.moves
+IS_OLD = version("kafka-python") == "2.0.2"
+if IS_OLD:
+    import six
+
+    # The copy of six in that release does not load on Python 3.12 and later.
+    sys.modules["kafka.vendor.six.moves"] = six.moves
 import kafka
 
 TIMEOUT_S = 120
 VALUES = [b"apple", b"pear", b"plum"]
 
 
-def with_kafka_python(address: str, topic: str, group: Optional[str] = None) -> list[bytes]:
-    config = {"bootstrap_servers": address, "api_version_auto_timeout_ms": TIMEOUT_S * 1000}
+def with_kafka_python(address: str, topic: str, group: str | None = None) -> list[bytes]:
+    timeout_key = "api_version_auto_timeout_ms" if IS_OLD else "bootstrap_timeout_ms"
+    config = {"bootstrap_servers": address, timeout_key: TIMEOUT_S * 1000}
     producer = kafka.KafkaProducer(**config)
     for value in VALUES:
         producer.send(topic, value).get(TIMEOUT_S)
@@ -36,7 +41,7 @@ def with_kafka_python(address: str, topic: str, group: Optional[str] = None) -> 
     return values
 
 
-async def with_aiokafka(address: str, topic: str, group: Optional[str] = None) -> list[bytes]:
+async def with_aiokafka(address: str, topic: str, group: str | None = None) -> list[bytes]:
     async with aiokafka.AIOKafkaProducer(bootstrap_servers=address) as producer:
         for value in VALUES:
             await producer.send_and_wait(topic, value)

@@ -20,7 +20,7 @@ import kafka
 
 TIMEOUT_S = 120
 
-Config = dict[str, object]
+type Config = dict[str, object]
 
 
 def unsigned_token(user: str) -> str:
