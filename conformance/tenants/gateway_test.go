@@ -29,7 +29,8 @@ func newGateway(t *testing.T, broker string) *gateway {
 		t.Fatalf("%v\n%s", err, out)
 	}
 
-	inner, outer := reserveAdjacent(t, 2+brokers), reserveAdjacent(t, 2+brokers)
+	reserved := reserveAdjacent(t, 2*(2+brokers)) // at once, because two calls could overlap
+	inner, outer := reserved[:2+brokers], reserved[2+brokers:]
 	g := &gateway{t: t, args: []string{path, "-listen", inner[0], "-advertise", outer[0], "-nodes", "1,2", broker}}
 	for i := range outer {
 		g.relays = append(g.relays, newRelay(t, outer[i], inner[i]))
