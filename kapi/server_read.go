@@ -15,6 +15,7 @@ import (
 	"github.com/kgen-go/kgen/kapi/internal/auth"
 	"github.com/kgen-go/kgen/kapi/internal/budget"
 	"github.com/kgen-go/kgen/kapi/internal/fault"
+	"github.com/kgen-go/kgen/kapi/internal/framepool"
 	"github.com/kgen-go/kgen/kapi/internal/stall"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -135,7 +136,7 @@ func (call *serverCall) readLargeFrame(size int) ([]byte, error) {
 	}
 	c.state.RestartIdleTimeout(time.Now())
 
-	frame := make([]byte, size)
+	frame := framepool.Make(size)
 	_, err = call.account.Supervise(c.state.Reading(c.reader)).Write(frame[copy(frame, start):])
 	return frame, err
 }

@@ -45,6 +45,16 @@ type Buffer struct {
 	self *weak.Pointer[Buffer] // in its own allocation, or a pool would keep the buffer alive
 }
 
+// Make returns new memory for a frame. Like that of kwire.ReadFrame, a large one does not start at a page's
+// boundary, from where some processors take twice as long to forward it.
+func Make(size int) []byte {
+	const skew, page = 256, 4 << 10
+	if size <= page {
+		return make([]byte, size)
+	}
+	return make([]byte, skew+size)[skew:]
+}
+
 func get(size int) *Buffer {
 	class, capacity := classOf(size)
 	for {
@@ -58,7 +68,7 @@ func get(size int) *Buffer {
 		}
 	}
 
-	b := &Buffer{data: make([]byte, size, capacity)}
+	b := &Buffer{data: Make(capacity)[:size]}
 	self := weak.Make(b)
 	b.self = &self
 	return b

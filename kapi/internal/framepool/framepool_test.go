@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"io"
+	"reflect"
 	"runtime"
 	"testing"
 
@@ -128,6 +129,16 @@ func TestPoisonOverwritesOnlyInTests(t *testing.T) {
 		}
 		if kept := bytes.Count(frame, []byte{0}); kept != want {
 			t.Errorf("with poison.Frames %t, %d bytes are unchanged, want %d", isOn, kept, want)
+		}
+	}
+}
+
+func TestLargeFrameDoesNotStartAPage(t *testing.T) {
+	for _, size := range []int{16 << 10, 1_000_000} {
+		frame := get(size).Frame()
+
+		if offset := reflect.ValueOf(frame).Pointer() % 4096; offset == 0 {
+			t.Errorf("a frame of %d bytes starts a page", size)
 		}
 	}
 }
