@@ -9,47 +9,47 @@ import (
 const spareTime = time.Second
 
 // Readers are the goroutines that take turns at reading a connection. One whose request has ended waits for
-// another turn, because growing the stack of a new one takes longer than serving a small request.
+// another turn, because growing the stack of a new one takes longer than serving a small request. A turn goes
+// to whichever is free first, so a goroutine that has not had to wait can continue without a switch.
 type Readers struct {
 	turn  func()
 	turns sync.WaitGroup
 
-	mu        sync.Mutex
-	spare     int         // the goroutines that will receive from wake
-	wake      chan bool   // true for another turn, and false to exit
-	timer     *time.Timer // dismisses the spare goroutines
-	isTicking bool
-	hasEnded  bool
+	mu         sync.Mutex
+	changed    sync.Cond   // tells of a rise in offered or dismissals
+	offered    int         // the turns that nobody has taken
+	spare      int         // the goroutines that are not in a turn; at least as many as offered
+	timer      *time.Timer // dismisses the spare goroutines
+	dismissals int
+	isTicking  bool
+	hasEnded   bool
 }
 
 // Run calls turn, and returns once that and all turns from Next have ended. Call it only once.
 func (r *Readers) Run(turn func()) {
-	r.turn = turn
+	r.turn, r.changed.L = turn, &r.mu
 	defer r.end()
 	r.turns.Add(1)
 	r.takeTurn()
 	r.turns.Wait()
 }
 
-// Next starts a turn on another goroutine. Only a running turn may call it.
+// Next offers a turn, which need not wait for that of the caller to end. Only a running turn may call it.
 func (r *Readers) Next() {
 	r.turns.Add(1)
 	r.mu.Lock()
-	hasSpare := r.spare > 0
-	if hasSpare {
-		r.spare--
-	}
-	r.mu.Unlock()
+	defer r.mu.Unlock()
 
-	if hasSpare {
-		r.wake <- true
-	} else {
-		go r.work()
+	if r.offered++; r.offered <= r.spare {
+		r.changed.Signal()
+		return
 	}
+	r.spare++
+	go r.work()
 }
 
 func (r *Readers) work() {
-	for r.takeTurn(); r.addSpare() && <-r.wake; {
+	for isSpare := true; r.awaitTurn(isSpare); isSpare = false {
 		r.takeTurn()
 	}
 }
@@ -59,36 +59,51 @@ func (r *Readers) takeTurn() {
 	r.turn()
 }
 
-// addSpare reports whether the caller must wait for wake.
-func (r *Readers) addSpare() bool {
+// awaitTurn reports whether the caller has got a turn, or else must exit. isSpare means that it already counts as spare.
+func (r *Readers) awaitTurn(isSpare bool) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	switch {
-	case r.hasEnded:
-		return false
-	case r.timer == nil:
-		r.wake, r.timer = make(chan bool), time.AfterFunc(spareTime, r.dismiss)
-	case !r.isTicking:
-		r.timer.Reset(spareTime)
+	if !isSpare {
+		r.spare++
 	}
-	r.spare, r.isTicking = r.spare+1, true
+
+	for dismissals := r.dismissals; r.offered == 0 && r.dismissals == dismissals && !r.hasEnded; {
+		r.keepTicking()
+		r.changed.Wait()
+	}
+
+	r.spare--
+	if r.offered == 0 {
+		return false
+	}
+	r.offered--
 	return true
 }
 
-// dismiss makes the spare goroutines exit.
+// keepTicking makes dismiss run within spareTime. The caller holds r.mu.
+func (r *Readers) keepTicking() {
+	if r.timer == nil {
+		r.timer = time.AfterFunc(spareTime, r.dismiss)
+	} else if !r.isTicking {
+		r.timer.Reset(spareTime)
+	}
+	r.isTicking = true
+}
+
+// dismiss makes the goroutines that wait exit, unless they find a turn.
 func (r *Readers) dismiss() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	for r.isTicking = false; r.spare > 0; r.spare-- {
-		r.wake <- false // its receiver needs no lock on the way
-	}
+	r.isTicking = false
+	r.dismissals++
+	r.changed.Broadcast()
 }
 
 func (r *Readers) end() {
 	r.mu.Lock()
+	defer r.mu.Unlock()
 	if r.hasEnded = true; r.timer != nil {
 		r.timer.Stop()
 	}
-	r.mu.Unlock()
-	r.dismiss()
+	r.changed.Broadcast()
 }

@@ -18,7 +18,7 @@ func TestSpareReaderTakesTheNextTurnUnlessItHasWaitedTooLong(t *testing.T) {
 		goroutines int
 	}{
 		"busy": {spareTime / 10, 3}, // that of Run, and two that alternate
-		"idle": {spareTime + 1, 8},
+		"idle": {spareTime + 2, 8},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -31,6 +31,7 @@ func TestSpareReaderTakesTheNextTurnUnlessItHasWaitedTooLong(t *testing.T) {
 					if turns++; turns < 8 {
 						r.Next()
 					}
+					time.Sleep(time.Nanosecond) // so that the turns overlap
 				})
 
 				// The bubble would report a goroutine that outlives Run.
