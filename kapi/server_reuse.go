@@ -14,7 +14,7 @@ func (s *Server) reusesProduceFrames() bool {
 	if !s.ReuseRecords && s.gateway == nil {
 		return false
 	}
-	h := s.handlers[kafka.KeyProduce]
+	h := s.handlers.of(kafka.KeyProduce)
 	isOnlyForwarded := h.isForwarded && s.gateway.Inspect == nil
 	return h.key == kafka.KeyProduce && (s.ReuseRecords || isOnlyForwarded)
 }

@@ -4,9 +4,9 @@ package addresses
 import (
 	"iter"
 	"reflect"
-	"sync"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/byaddress"
 	"github.com/kgen-go/kgen/kapi/internal/apis"
 	"github.com/kgen-go/kgen/kapi/internal/byname"
 	"github.com/kgen-go/kgen/kerror"
@@ -102,14 +102,13 @@ func (path addressPath) visit(v reflect.Value, yield func(Address) bool) bool {
 	return path[1:].visit(v, yield)
 }
 
-var pathCache sync.Map // reflect.Type -> []addressPath
+var pathCache byaddress.Cache[[]addressPath]
 
 // pathsOf returns the paths to the addresses in a message. It panics if the message
 // has no schema metadata; see [kreflect.Of].
 func pathsOf(m kwire.Message) []addressPath {
-	t := reflect.TypeOf(m)
-	if known, found := pathCache.Load(t); found {
-		return known.([]addressPath)
+	if known, found := pathCache.Load(m); found {
+		return known
 	}
 	schema, err := kreflect.Of(m)
 	if err != nil {
@@ -134,6 +133,5 @@ func pathsOf(m kwire.Message) []addressPath {
 		find(schema.Body, nil)
 	}
 
-	known, _ := pathCache.LoadOrStore(t, paths)
-	return known.([]addressPath)
+	return pathCache.Add(m, paths)
 }

@@ -30,7 +30,7 @@ type Transfer struct {
 func (a *Account) Supervise(t Transfer) io.Writer {
 	s := &supervisor{Transfer: t, budget: a.budget, held: a.held}
 	if t.Limit > 0 {
-		s.giveUpAt = time.Now().Add(t.Limit)
+		s.giveUpAt = t.Timer.Now().Add(t.Limit)
 	}
 	return s
 }

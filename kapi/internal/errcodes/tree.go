@@ -4,8 +4,8 @@ import (
 	"math"
 	"reflect"
 	"strings"
-	"sync"
 
+	"github.com/kgen-go/kgen/internal/byaddress"
 	"github.com/kgen-go/kgen/kapi/internal/apis"
 	"github.com/kgen-go/kgen/kapi/internal/byname"
 	"github.com/kgen-go/kgen/kapi/internal/legacy"
@@ -37,22 +37,20 @@ type Tree struct {
 
 var everyVersion = apis.Range{Lowest: 0, Highest: math.MaxInt16}
 
-var codeTrees sync.Map // reflect.Type of the response -> *Tree
+var codeTrees byaddress.Cache[*Tree]
 
 // TreeOf returns the tree for the type of resp.
 func TreeOf(resp kwire.Message) *Tree {
-	t := reflect.TypeOf(resp)
-	if cached, found := codeTrees.Load(t); found {
-		return cached.(*Tree)
+	if cached, found := codeTrees.Load(resp); found {
+		return cached
 	}
 
 	schema, err := kreflect.Of(resp)
 	tree := Tree{complete: everyVersion, noSchema: err}
 	if err == nil {
-		tree = newCodeTree(schema.Body, t, everyVersion)
+		tree = newCodeTree(schema.Body, reflect.TypeOf(resp), everyVersion)
 	}
-	codeTrees.Store(t, &tree)
-	return &tree
+	return codeTrees.Add(resp, &tree)
 }
 
 // newCodeTree returns the tree for a value of type t, which holds one or more structs s in the given versions.

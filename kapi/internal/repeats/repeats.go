@@ -34,10 +34,10 @@ func level(list string, keys ...string) itemLevel { return itemLevel{list, keys}
 // it can stand for everything, like a group without topics in OffsetFetch.
 type itemPath []itemLevel
 
-// describedItems returns the APIs in which the size of a result depends on what the server has stored.
+// describedItems has, at their keys, the APIs in which the size of a result depends on what the server has stored.
 // It omits those that fetch records, whose responses have a limit in bytes.
-func describedItems() map[kafka.Key][]itemPath {
-	return map[kafka.Key][]itemPath{
+func describedItems() [][]itemPath {
+	return [][]itemPath{
 		kafka.KeyConsumerGroupDescribe: {{level("GroupIds")}},
 		kafka.KeyDeleteAcls: {{level("Filters", "ResourceTypeFilter", "ResourceNameFilter", "PatternTypeFilter",
 			"PrincipalFilter", "HostFilter", "Operation", "PermissionType")}},
@@ -69,11 +69,15 @@ func describedItems() map[kafka.Key][]itemPath {
 	}
 }
 
-var described lazy.Value[map[kafka.Key][]itemPath]
+var described lazy.Value[[][]itemPath]
 
 // Check returns an error if req names an item too often.
 func Check(key kafka.Key, req kwire.Message) error {
-	for _, path := range described.Get(describedItems)[key] {
+	byKey := described.Get(describedItems)
+	if key < 0 || int(key) >= len(byKey) {
+		return nil
+	}
+	for _, path := range byKey[key] {
 		if apis.BelongsTo(req, key) && !path.isWithinLimit(byname.Body(req)) {
 			return fmt.Errorf("%v request refused, because it names an item in %s more than %d times", key, path[0].list, maxMentions)
 		}

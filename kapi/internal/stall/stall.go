@@ -29,11 +29,11 @@ type Timer struct {
 	created time.Time
 
 	mu        sync.Mutex
-	conn      Conn        // nil once released
-	deadline  time.Time   // zero if stopped
-	isExcused func() bool // or nil
+	conn      Conn          // nil once released
+	deadline  time.Duration // since created, like firesAt; zero if stopped
+	isExcused func() bool   // or nil
 	timer     *time.Timer
-	firesAt   time.Time // zero unless timer is running
+	firesAt   time.Duration // zero unless timer is running
 }
 
 // New returns a stopped timer for conn.
@@ -49,8 +49,8 @@ func (t *Timer) Start(limit time.Duration) { t.StartUnless(limit, nil) }
 func (t *Timer) StartUnless(limit time.Duration, isExcused func() bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.deadline, t.isExcused = t.Now().Add(limit), isExcused
-	if !t.firesAt.IsZero() && !t.firesAt.After(t.deadline) {
+	t.deadline, t.isExcused = max(time.Since(t.created)+limit, 1), isExcused
+	if t.firesAt != 0 && t.firesAt <= t.deadline {
 		return
 	}
 
@@ -66,7 +66,7 @@ func (t *Timer) StartUnless(limit time.Duration, isExcused func() bool) {
 func (t *Timer) Stop() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.deadline = time.Time{}
+	t.deadline = 0
 }
 
 // Release stops t for good. It lets go of the connection, because the runtime can keep a stopped timer for long.
@@ -84,14 +84,14 @@ func (t *Timer) fire() {
 	defer t.mu.Unlock()
 
 	t.firesAt = t.deadline
-	switch left := time.Until(t.deadline); {
-	case t.deadline.IsZero() || t.conn == nil:
+	switch left := t.deadline - time.Since(t.created); {
+	case t.deadline == 0 || t.conn == nil:
 	case left > 0:
 		t.timer.Reset(left)
 	case t.isExcused != nil && t.isExcused():
 		t.timer.Reset(recheck)
 	default:
-		t.firesAt = time.Time{}
+		t.firesAt = 0
 		t.conn.SetDeadline(LongAgo)
 	}
 }
