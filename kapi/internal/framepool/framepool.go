@@ -8,6 +8,7 @@ package framepool
 import (
 	"fmt"
 	"io"
+	"math"
 	"math/bits"
 	"sync"
 	"weak"
@@ -48,12 +49,16 @@ type Buffer struct {
 // Make returns new memory for a frame. Like that of kwire.ReadFrame, a large one does not start at a page's
 // boundary, from where some processors take twice as long to forward it.
 func Make(size int) []byte {
-	const skew, page = 256, 4 << 10
+	const page = 4 << 10
 	if size <= page {
 		return make([]byte, size)
 	}
+	skew := skewOf(size)
 	return make([]byte, skew+size)[skew:]
 }
+
+// skewOf returns the unused bytes before a large frame. Their sum with size fits an int, also on 32 bits.
+func skewOf(size int) int { return min(256, math.MaxInt-size) }
 
 func get(size int) *Buffer {
 	class, capacity := classOf(size)

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"io"
+	"math"
 	"reflect"
 	"runtime"
 	"testing"
@@ -139,6 +140,15 @@ func TestLargeFrameDoesNotStartAPage(t *testing.T) {
 
 		if offset := reflect.ValueOf(frame).Pointer() % 4096; offset == 0 {
 			t.Errorf("a frame of %d bytes starts a page", size)
+		}
+	}
+}
+
+// On 32 bits, a peer can announce these sizes.
+func TestSkewOfTheLargestFramesDoesNotOverflow(t *testing.T) {
+	for _, size := range []int{math.MaxInt - 256, math.MaxInt - 255, math.MaxInt} {
+		if total := skewOf(size) + size; total < size {
+			t.Errorf("a frame of %d bytes allocates %d", size, total)
 		}
 	}
 }
