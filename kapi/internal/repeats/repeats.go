@@ -96,8 +96,11 @@ func (path itemPath) isWithinLimit(body reflect.Value) bool {
 	}
 
 	items := w.countItems(body) // growing the map would take longer than all the rest
-	return items <= maxMentions || w.countMentions(body, 0, make(map[uint64]uint8, items))
+	return items <= maxMentions || w.countMentions(body, 0, make(map[uint64]uint8, min(items, maxPresized)))
 }
+
+// maxPresized limits the items that get memory before they are known to differ.
+const maxPresized = 4096
 
 // A walk is an itemPath in one request. It looks up each field by its name only once.
 type walk []walkLevel
