@@ -10,6 +10,7 @@ import (
 	"io"
 	"math"
 	"math/bits"
+	"slices"
 	"sync"
 	"weak"
 
@@ -54,7 +55,7 @@ func Make(size int) []byte {
 		return make([]byte, size)
 	}
 	skew := skewOf(size)
-	return make([]byte, skew+size)[skew:]
+	return slices.Grow([]byte(nil), skew+size)[skew : skew+size] // the capacity tells what the allocator has added
 }
 
 // skewOf returns the unused bytes before a large frame. Their sum with size fits an int, also on 32 bits.

@@ -152,3 +152,11 @@ func TestSkewOfTheLargestFramesDoesNotOverflow(t *testing.T) {
 		}
 	}
 }
+
+func TestMemoryIncludesTheRoundingOfTheAllocator(t *testing.T) {
+	const size, page = 32 << 10, 8 << 10 // with its skew, the frame needs another of the runtime's pages
+
+	if got, want := get(size).Memory(), size+page-skewOf(size); got != want {
+		t.Errorf("Memory() = %d, want %d", got, want)
+	}
+}
