@@ -47,19 +47,21 @@ type Buffer struct {
 	self *weak.Pointer[Buffer] // in its own allocation, or a pool would keep the buffer alive
 }
 
-// Make returns new memory for a frame. Like that of kwire.ReadFrame, a large one does not start at a page's
-// boundary, from where some processors take twice as long to forward it.
+// Make returns new memory for a frame that is too large for the pool.
 func Make(size int) []byte {
-	const page = 4 << 10
-	if size <= page {
-		return make([]byte, size)
-	}
 	skew := skewOf(size)
-	return slices.Grow([]byte(nil), skew+size)[skew : skew+size] // the capacity tells what the allocator has added
+	return make([]byte, skew+size)[skew:]
 }
 
-// skewOf returns the unused bytes before a large frame. Their sum with size fits an int, also on 32 bits.
-func skewOf(size int) int { return min(256, math.MaxInt-size) }
+// skewOf returns the unused bytes before a frame. Like that of kwire.ReadFrame, a large one does not start at a page's
+// boundary, from where some processors take twice as long to forward it. The sum with size fits an int, also on 32 bits.
+func skewOf(size int) int {
+	const page = 4 << 10
+	if size <= page {
+		return 0
+	}
+	return min(256, math.MaxInt-size)
+}
 
 func get(size int) *Buffer {
 	class, capacity := classOf(size)
@@ -74,7 +76,9 @@ func get(size int) *Buffer {
 		}
 	}
 
-	b := &Buffer{data: Make(capacity)[:size]}
+	skew := skewOf(capacity)
+	memory := slices.Grow([]byte(nil), skew+capacity) // unlike make, it tells what the allocator has added
+	b := &Buffer{data: memory[skew : skew+size]}
 	self := weak.Make(b)
 	b.self = &self
 	return b
