@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -114,7 +115,15 @@ func addExporting(o overlay, dir, temp, module, subdir string) error {
 		imports: strings.NewReplacer(pkg, benchPackage+"/thirdparty/"+name),
 	}
 	o.Replace[filepath.Join(c.to, "bench_export.go")] = filepath.Join(bench, "testdata", "extra", name+"_export.go")
-	return c.addTo(o)
+	if subdir == "" {
+		return c.addTo(o)
+	}
+
+	// The package can also import the internal ones beside it.
+	c.imports = strings.NewReplacer(path.Dir(pkg)+"/internal", benchPackage+"/thirdparty/internal", pkg, benchPackage+"/thirdparty/"+name)
+	parent := c
+	parent.from, parent.to = filepath.Dir(c.from), filepath.Dir(c.to)
+	return errors.Join(c.addTo(o), parent.addTo(o))
 }
 
 // download downloads a module, given as module@version, and returns its directory

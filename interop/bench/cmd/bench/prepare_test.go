@@ -53,3 +53,19 @@ func TestCopied(t *testing.T) {
 		t.Errorf("files in the overlay (-want +got):\n%s", diff)
 	}
 }
+
+// A new release of a peer can import a package that its copy lacks.
+func TestCopiesOfPeersFindTheirImports(t *testing.T) {
+	dir, err := filepath.Abs("../../..")
+	if err != nil {
+		t.Fatal(err)
+	}
+	overlay, err := prepare(dir, t.TempDir(), "")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	if _, err := goCommand(dir, "list", "-buildvcs=false", "-deps", "-test", "-overlay", overlay, "./bench"); err != nil {
+		t.Error(err)
+	}
+}
