@@ -47,7 +47,7 @@ type Buffer struct {
 	self *weak.Pointer[Buffer] // in its own allocation, or a pool would keep the buffer alive
 }
 
-// Make returns new memory for a frame that is too large for the pool.
+// Make returns new memory for a large frame that is not reused.
 func Make(size int) []byte {
 	skew := skewOf(size)
 	return make([]byte, skew+size)[skew:]

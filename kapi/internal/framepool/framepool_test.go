@@ -136,10 +136,10 @@ func TestPoisonOverwritesOnlyInTests(t *testing.T) {
 
 func TestLargeFrameDoesNotStartAPage(t *testing.T) {
 	for _, size := range []int{16 << 10, 1_000_000} {
-		frame := get(size).Frame()
-
-		if offset := reflect.ValueOf(frame).Pointer() % 4096; offset == 0 {
-			t.Errorf("a frame of %d bytes starts a page", size)
+		for name, frame := range map[string][]byte{"get": get(size).Frame(), "Make": Make(size)} {
+			if offset := reflect.ValueOf(frame).Pointer() % 4096; offset == 0 {
+				t.Errorf("%s(%d) starts a page", name, size)
+			}
 		}
 	}
 }
