@@ -36,7 +36,7 @@ type server struct {
 // start starts a server on loopback.
 func (b broker) start() (*server, error) {
 	s, work := new(server), b.newWorkers()
-	s.ConnContext = withMute
+	s.TopicIDs, s.ConnContext = true, withMute
 	kapi.Handle(&s.Server, func(_ *kapi.RequestHeader, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
 		resp.Brokers = []kafka.MetadataResponseBroker{{NodeId: clients.Node, Host: "127.0.0.1", Port: int32(s.Addr().Port)}}
 		resp.Topics = nil

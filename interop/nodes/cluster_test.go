@@ -43,6 +43,7 @@ func startCluster(t *testing.T, bumpsEpochs bool) *cluster {
 	for id := range c.nodes {
 		s := &c.nodes[id]
 		s.Lock, s.Log = &c.mu, func(error) {}
+		s.TopicIDs = true
 		s.ConnContext = func(ctx context.Context, conn net.Conn) context.Context {
 			return context.WithValue(ctx, connKey{}, conn)
 		}

@@ -65,7 +65,7 @@ func TestArgumentsChooseColumns(t *testing.T) {
 
 func TestIdempotentLoadSendsNewBatches(t *testing.T) {
 	var sequences []int32
-	server := &kapi.Server{Lock: new(sync.Mutex)}
+	server := &kapi.Server{TopicIDs: true, Lock: new(sync.Mutex)}
 	kapi.Handle(server, func(_ *kapi.RequestHeader, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
 		batch, _, err := records.ReadBatch(req.TopicData[0].PartitionData[0].Records, &records.Options{SkipChecksum: true})
 		if batch.ProducerID > 0 {
