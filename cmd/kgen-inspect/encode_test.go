@@ -18,7 +18,7 @@ func TestEncodeText(t *testing.T) {
 		{inUTF16(text), "00016700000000\n", ""},
 		// Half of a surrogate pair becomes U+FFFD, as in encoding/json.
 		{strings.Replace(inUTF16(text), "\"\x00g\x00\"", "\"\x00\x00\xd8\"", 1), "0003efbfbd00000000\n", ""},
-		{strings.Replace(text, "g", "\xe9", 1), "", "kgen-inspect: OffsetDeleteRequest v0: line 1: invalid UTF-8 in string\n"},
+		{strings.Replace(text, "g", "\xe9", 1), "", "kgen-inspect: OffsetDeleteRequest v0: line 1: invalid UTF-8\n"},
 	} {
 		var out, err strings.Builder
 		run([]string{"encode", "-message", "OffsetDeleteRequest"}, strings.NewReader(test.input), &out, &err)
