@@ -153,6 +153,11 @@ func (m *ConsumerGroupCurrentMemberAssignmentValueTopicPartitions) SetDefaults()
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *ConsumerGroupCurrentMemberAssignmentValueTopicPartitions) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.AssignmentEpochs == nil)
+}
+
 // consumerGroupCurrentMemberAssignmentValueSlabs batches the allocations of
 // nested slices. See [codec.Slab].
 type consumerGroupCurrentMemberAssignmentValueSlabs struct {

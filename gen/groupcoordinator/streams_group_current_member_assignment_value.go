@@ -177,6 +177,11 @@ func (m *StreamsGroupCurrentMemberAssignmentValueTaskIds) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *StreamsGroupCurrentMemberAssignmentValueTaskIds) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.AssignmentEpochs == nil)
+}
+
 // streamsGroupCurrentMemberAssignmentValueSlabs batches the allocations of
 // nested slices. See [codec.Slab].
 type streamsGroupCurrentMemberAssignmentValueSlabs struct {

@@ -113,6 +113,11 @@ func (m *StreamsGroupMetadataValue) SetDefaults() {
 // LogValue returns m without its secrets, for package slog.
 func (m StreamsGroupMetadataValue) LogValue() codec.LogValue { return codec.Log(&m) }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *StreamsGroupMetadataValue) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.LastAssignmentConfigs == nil)
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupMetadataValue) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {

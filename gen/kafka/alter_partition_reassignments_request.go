@@ -179,6 +179,11 @@ func (m *AlterPartitionReassignmentsRequestReassignablePartition) SetDefaults() 
 	*m = AlterPartitionReassignmentsRequestReassignablePartition{}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *AlterPartitionReassignmentsRequestReassignablePartition) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.Replicas == nil)
+}
+
 // alterPartitionReassignmentsRequestSlabs batches the allocations of nested
 // slices. See [codec.Slab].
 type alterPartitionReassignmentsRequestSlabs struct {

@@ -96,6 +96,11 @@ func (m *BrokerHeartbeatRequest) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *BrokerHeartbeatRequest) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.CordonedLogDirs == nil)
+}
+
 // NewResponse returns the response to this request: a BrokerHeartbeatResponse
 // with all fields set to their defaults.
 func (*BrokerHeartbeatRequest) NewResponse() *BrokerHeartbeatResponse {

@@ -147,6 +147,11 @@ func (m *ConsumerGroupHeartbeatRequest) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *ConsumerGroupHeartbeatRequest) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && (m.SubscribedTopicNames == nil || m.TopicPartitions == nil))
+}
+
 // NewResponse returns the response to this request: a
 // ConsumerGroupHeartbeatResponse with all fields set to their defaults.
 func (*ConsumerGroupHeartbeatRequest) NewResponse() *ConsumerGroupHeartbeatResponse {

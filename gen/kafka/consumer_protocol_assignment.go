@@ -70,6 +70,11 @@ func (*ConsumerProtocolAssignment) Info() kwire.Info { return consumerProtocolAs
 // SetDefaults sets all fields to their defaults.
 func (m *ConsumerProtocolAssignment) SetDefaults() { *m = ConsumerProtocolAssignment{} }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *ConsumerProtocolAssignment) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.UserData == nil)
+}
+
 // FindAssignedPartition returns the first element of AssignedPartitions with
 // the given key, or nil if there is none. It uses linear search.
 func (m *ConsumerProtocolAssignment) FindAssignedPartition(topic string) *ConsumerProtocolAssignmentTopicPartition {

@@ -106,6 +106,11 @@ func (m *ConsumerProtocolSubscription) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *ConsumerProtocolSubscription) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.UserData == nil)
+}
+
 // FindOwnedPartition returns the first element of OwnedPartitions with the
 // given key, or nil if there is none. It uses linear search.
 func (m *ConsumerProtocolSubscription) FindOwnedPartition(topic string) *ConsumerProtocolSubscriptionTopicPartition {

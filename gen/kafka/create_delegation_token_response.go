@@ -109,7 +109,7 @@ func (m CreateDelegationTokenResponse) Format(f codec.FormatState, verb rune) {
 }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *CreateDelegationTokenResponse) LogValue() codec.LogValue { return codec.Log(m) }
+func (m CreateDelegationTokenResponse) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *CreateDelegationTokenResponse) Encode(dst []byte, version int16) ([]byte, error) {

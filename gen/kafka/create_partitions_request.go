@@ -177,6 +177,11 @@ func (m *CreatePartitionsRequestTopic) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *CreatePartitionsRequestTopic) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.Assignments == nil)
+}
+
 // NewCreatePartitionsRequestAssignment returns a
 // CreatePartitionsRequestAssignment with all fields set to their defaults.
 func NewCreatePartitionsRequestAssignment() *CreatePartitionsRequestAssignment {

@@ -179,7 +179,7 @@ func (*CreateTopicsResponse) Info() kwire.Info { return createTopicsResponseInfo
 func (m *CreateTopicsResponse) SetDefaults() { *m = CreateTopicsResponse{} }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *CreateTopicsResponse) LogValue() codec.LogValue { return codec.Log(m) }
+func (m CreateTopicsResponse) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // FindTopic returns the first element of Topics with the given key, or nil if
 // there is none. It uses linear search.
@@ -254,6 +254,11 @@ func (m *CreateTopicsResponseCreatableTopicResult) SetDefaults() {
 
 // LogValue returns m without its secrets, for package slog.
 func (m CreateTopicsResponseCreatableTopicResult) LogValue() codec.LogValue { return codec.Log(&m) }
+
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *CreateTopicsResponseCreatableTopicResult) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.Configs == nil)
+}
 
 // NewCreateTopicsResponseCreatableTopicConfigs returns a
 // CreateTopicsResponseCreatableTopicConfigs with all fields set to their

@@ -134,6 +134,11 @@ func (m *DescribeClientQuotasResponse) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *DescribeClientQuotasResponse) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.Entries == nil)
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeClientQuotasResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 1 {

@@ -159,6 +159,11 @@ func (m *DescribeConfigsRequestResource) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *DescribeConfigsRequestResource) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.ConfigurationKeys == nil)
+}
+
 // describeConfigsRequestSlabs batches the allocations of nested slices. See
 // [codec.Slab].
 type describeConfigsRequestSlabs struct {

@@ -188,7 +188,7 @@ func (*DescribeConfigsResponse) Info() kwire.Info { return describeConfigsRespon
 func (m *DescribeConfigsResponse) SetDefaults() { *m = DescribeConfigsResponse{} }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *DescribeConfigsResponse) LogValue() codec.LogValue { return codec.Log(m) }
+func (m DescribeConfigsResponse) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeConfigsResponse) Encode(dst []byte, version int16) ([]byte, error) {

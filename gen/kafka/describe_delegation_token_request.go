@@ -86,6 +86,11 @@ func (m *DescribeDelegationTokenRequest) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *DescribeDelegationTokenRequest) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.Owners == nil)
+}
+
 // NewResponse returns the response to this request: a
 // DescribeDelegationTokenResponse with all fields set to their defaults.
 func (*DescribeDelegationTokenRequest) NewResponse() *DescribeDelegationTokenResponse {

@@ -137,7 +137,7 @@ func (*DescribeDelegationTokenResponse) Info() kwire.Info { return describeDeleg
 func (m *DescribeDelegationTokenResponse) SetDefaults() { *m = DescribeDelegationTokenResponse{} }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *DescribeDelegationTokenResponse) LogValue() codec.LogValue { return codec.Log(m) }
+func (m DescribeDelegationTokenResponse) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *DescribeDelegationTokenResponse) Encode(dst []byte, version int16) ([]byte, error) {

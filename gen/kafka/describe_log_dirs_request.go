@@ -91,6 +91,11 @@ func (m *DescribeLogDirsRequest) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *DescribeLogDirsRequest) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.Topics == nil)
+}
+
 // FindTopic returns the first element of Topics with the given key, or nil if
 // there is none. It uses linear search.
 func (m *DescribeLogDirsRequest) FindTopic(topic string) *DescribeLogDirsRequestDescribableLogDirTopic {

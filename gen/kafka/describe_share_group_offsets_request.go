@@ -152,6 +152,11 @@ func (m *DescribeShareGroupOffsetsRequestGroup) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *DescribeShareGroupOffsetsRequestGroup) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.Topics == nil)
+}
+
 // NewDescribeShareGroupOffsetsRequestTopic returns a
 // DescribeShareGroupOffsetsRequestTopic with all fields set to their defaults.
 func NewDescribeShareGroupOffsetsRequestTopic() *DescribeShareGroupOffsetsRequestTopic {

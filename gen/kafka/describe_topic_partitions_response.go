@@ -270,6 +270,11 @@ func (m *DescribeTopicPartitionsResponsePartition) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *DescribeTopicPartitionsResponsePartition) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && (m.EligibleLeaderReplicas == nil || m.LastKnownElr == nil))
+}
+
 // NewDescribeTopicPartitionsResponseCursor returns a
 // DescribeTopicPartitionsResponseCursor with all fields set to their defaults.
 func NewDescribeTopicPartitionsResponseCursor() *DescribeTopicPartitionsResponseCursor {

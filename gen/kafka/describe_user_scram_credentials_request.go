@@ -73,6 +73,11 @@ func (m *DescribeUserScramCredentialsRequest) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *DescribeUserScramCredentialsRequest) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.Users == nil)
+}
+
 // NewResponse returns the response to this request: a
 // DescribeUserScramCredentialsResponse with all fields set to their defaults.
 func (*DescribeUserScramCredentialsRequest) NewResponse() *DescribeUserScramCredentialsResponse {

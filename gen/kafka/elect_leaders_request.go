@@ -103,6 +103,11 @@ func (m *ElectLeadersRequest) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *ElectLeadersRequest) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.TopicPartitions == nil)
+}
+
 // FindTopicPartition returns the first element of TopicPartitions with the
 // given key, or nil if there is none. It uses linear search.
 func (m *ElectLeadersRequest) FindTopicPartition(topic string) *ElectLeadersRequestTopicPartitions {

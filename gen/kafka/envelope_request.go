@@ -74,6 +74,11 @@ func (m EnvelopeRequest) Format(f codec.FormatState, verb rune) {
 // LogValue returns m without its secrets, for package slog.
 func (m EnvelopeRequest) LogValue() codec.LogValue { return codec.Log(&m) }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *EnvelopeRequest) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.RequestPrincipal == nil)
+}
+
 // NewResponse returns the response to this request: an EnvelopeResponse with
 // all fields set to their defaults.
 func (*EnvelopeRequest) NewResponse() *EnvelopeResponse { return NewEnvelopeResponse() }

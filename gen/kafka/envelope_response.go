@@ -57,7 +57,12 @@ func (m EnvelopeResponse) Format(f codec.FormatState, verb rune) {
 }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *EnvelopeResponse) LogValue() codec.LogValue { return codec.Log(m) }
+func (m EnvelopeResponse) LogValue() codec.LogValue { return codec.Log(&m) }
+
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *EnvelopeResponse) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.ResponseData == nil)
+}
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *EnvelopeResponse) Encode(dst []byte, version int16) ([]byte, error) {

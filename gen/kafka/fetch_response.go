@@ -440,6 +440,11 @@ func (m *FetchResponsePartitionData) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *FetchResponsePartitionData) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && (m.AbortedTransactions == nil || m.Records == nil))
+}
+
 // GetDivergingEpoch returns DivergingEpoch, or its defaults if it or m is nil.
 func (m *FetchResponsePartitionData) GetDivergingEpoch() (s FetchResponseEpochEndOffset) {
 	if m != nil && m.DivergingEpoch != nil {

@@ -261,6 +261,11 @@ func (m *FetchSnapshotResponsePartitionSnapshot) SetDefaults() {
 	*m = FetchSnapshotResponsePartitionSnapshot{}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *FetchSnapshotResponsePartitionSnapshot) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.UnalignedRecords == nil)
+}
+
 // GetCurrentLeader returns CurrentLeader, or its defaults if it or m is nil.
 func (m *FetchSnapshotResponsePartitionSnapshot) GetCurrentLeader() (s FetchSnapshotResponseLeaderIdAndEpoch) {
 	if m != nil && m.CurrentLeader != nil {

@@ -86,6 +86,11 @@ func (m *ListPartitionReassignmentsRequest) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *ListPartitionReassignmentsRequest) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.Topics == nil)
+}
+
 // NewResponse returns the response to this request: a
 // ListPartitionReassignmentsResponse with all fields set to their defaults.
 func (*ListPartitionReassignmentsRequest) NewResponse() *ListPartitionReassignmentsResponse {

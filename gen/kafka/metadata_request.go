@@ -135,6 +135,11 @@ func (m *MetadataRequest) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *MetadataRequest) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.Topics == nil)
+}
+
 // NewResponse returns the response to this request: a MetadataResponse with
 // all fields set to their defaults.
 func (*MetadataRequest) NewResponse() *MetadataResponse { return NewMetadataResponse() }

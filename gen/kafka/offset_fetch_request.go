@@ -196,6 +196,11 @@ func (m *OffsetFetchRequest) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *OffsetFetchRequest) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.Topics == nil)
+}
+
 // NewResponse returns the response to this request: an OffsetFetchResponse
 // with all fields set to their defaults.
 func (*OffsetFetchRequest) NewResponse() *OffsetFetchResponse { return NewOffsetFetchResponse() }
@@ -263,6 +268,11 @@ func (m *OffsetFetchRequestGroup) SetDefaults() {
 		MemberEpoch: -1,
 		Topics:      []OffsetFetchRequestTopics{},
 	}
+}
+
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *OffsetFetchRequestGroup) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.Topics == nil)
 }
 
 // NewOffsetFetchRequestTopics returns an OffsetFetchRequestTopics with all

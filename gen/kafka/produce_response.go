@@ -254,7 +254,8 @@ func (m *ProduceResponse) SetDefaults() { *m = ProduceResponse{} }
 // FindResponse returns the first element of Responses with the given key, or
 // nil if there is none. Some versions lack Name or TopicId. If no element
 // matches exactly, such a part of the key is ignored in elements where it has
-// its default, provided that another part matches. It uses linear search.
+// its default, provided that another part matches. To search only by name or
+// only by topicId, leave the other empty. It uses linear search.
 func (m *ProduceResponse) FindResponse(name string, topicId kwire.UUID) *ProduceResponseTopicProduceResponse {
 	for i := range m.Responses {
 		if e := &m.Responses[i]; e.Name == name && e.TopicId == topicId {
@@ -265,6 +266,15 @@ func (m *ProduceResponse) FindResponse(name string, topicId kwire.UUID) *Produce
 		if e := &m.Responses[i]; (e.Name == name || e.Name == "") &&
 			(e.TopicId == topicId || e.TopicId == (kwire.UUID{})) &&
 			!(e.Name == "" && e.TopicId == (kwire.UUID{})) {
+			return e
+		}
+	}
+	if name == "" && topicId == (kwire.UUID{}) {
+		return nil
+	}
+	for i := range m.Responses {
+		if e := &m.Responses[i]; (name == "" || e.Name == name) &&
+			(topicId == (kwire.UUID{}) || e.TopicId == topicId) {
 			return e
 		}
 	}

@@ -86,7 +86,7 @@ func (m SaslAuthenticateResponse) Format(f codec.FormatState, verb rune) {
 }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *SaslAuthenticateResponse) LogValue() codec.LogValue { return codec.Log(m) }
+func (m SaslAuthenticateResponse) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *SaslAuthenticateResponse) Encode(dst []byte, version int16) ([]byte, error) {

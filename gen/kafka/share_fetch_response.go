@@ -308,6 +308,11 @@ func NewShareFetchResponsePartitionData() *ShareFetchResponsePartitionData {
 // SetDefaults sets all fields to their defaults.
 func (m *ShareFetchResponsePartitionData) SetDefaults() { *m = ShareFetchResponsePartitionData{} }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *ShareFetchResponsePartitionData) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.Records == nil)
+}
+
 // NewShareFetchResponseLeaderIdAndEpoch returns a
 // ShareFetchResponseLeaderIdAndEpoch with all fields set to their defaults.
 func NewShareFetchResponseLeaderIdAndEpoch() *ShareFetchResponseLeaderIdAndEpoch {

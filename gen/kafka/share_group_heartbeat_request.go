@@ -74,6 +74,11 @@ func (*ShareGroupHeartbeatRequest) Info() kwire.Info { return shareGroupHeartbea
 // SetDefaults sets all fields to their defaults.
 func (m *ShareGroupHeartbeatRequest) SetDefaults() { *m = ShareGroupHeartbeatRequest{} }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *ShareGroupHeartbeatRequest) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.SubscribedTopicNames == nil)
+}
+
 // NewResponse returns the response to this request: a
 // ShareGroupHeartbeatResponse with all fields set to their defaults.
 func (*ShareGroupHeartbeatRequest) NewResponse() *ShareGroupHeartbeatResponse {

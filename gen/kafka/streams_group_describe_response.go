@@ -510,7 +510,7 @@ func (*StreamsGroupDescribeResponse) Info() kwire.Info { return streamsGroupDesc
 func (m *StreamsGroupDescribeResponse) SetDefaults() { *m = StreamsGroupDescribeResponse{} }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *StreamsGroupDescribeResponse) LogValue() codec.LogValue { return codec.Log(m) }
+func (m StreamsGroupDescribeResponse) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupDescribeResponse) Encode(dst []byte, version int16) ([]byte, error) {
@@ -601,7 +601,12 @@ func (m *StreamsGroupDescribeResponseTopology) SetDefaults() {
 }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *StreamsGroupDescribeResponseTopology) LogValue() codec.LogValue { return codec.Log(m) }
+func (m StreamsGroupDescribeResponseTopology) LogValue() codec.LogValue { return codec.Log(&m) }
+
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *StreamsGroupDescribeResponseTopology) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.Subtopologies == nil)
+}
 
 // NewStreamsGroupDescribeResponseSubtopology returns a
 // StreamsGroupDescribeResponseSubtopology with all fields set to their

@@ -366,6 +366,11 @@ func (m *StreamsGroupHeartbeatRequest) SetDefaults() {
 // LogValue returns m without its secrets, for package slog.
 func (m StreamsGroupHeartbeatRequest) LogValue() codec.LogValue { return codec.Log(&m) }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *StreamsGroupHeartbeatRequest) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && (m.ActiveTasks == nil || m.StandbyTasks == nil || m.WarmupTasks == nil || m.ClientTags == nil || m.TaskOffsets == nil || m.TaskEndOffsets == nil))
+}
+
 // GetTopology returns Topology, or its defaults if it or m is nil.
 func (m *StreamsGroupHeartbeatRequest) GetTopology() (s StreamsGroupHeartbeatRequestTopology) {
 	if m != nil && m.Topology != nil {
@@ -441,7 +446,7 @@ func (m *StreamsGroupHeartbeatRequestTopology) SetDefaults() {
 }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *StreamsGroupHeartbeatRequestTopology) LogValue() codec.LogValue { return codec.Log(m) }
+func (m StreamsGroupHeartbeatRequestTopology) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // NewStreamsGroupHeartbeatRequestSubtopology returns a
 // StreamsGroupHeartbeatRequestSubtopology with all fields set to their

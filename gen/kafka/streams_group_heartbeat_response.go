@@ -252,6 +252,11 @@ func (m *StreamsGroupHeartbeatResponse) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *StreamsGroupHeartbeatResponse) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && (m.Status == nil || m.ActiveTasks == nil || m.StandbyTasks == nil || m.WarmupTasks == nil || m.PartitionsByUserEndpoint == nil))
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *StreamsGroupHeartbeatResponse) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 1 {

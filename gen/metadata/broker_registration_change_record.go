@@ -79,6 +79,11 @@ func (*BrokerRegistrationChangeRecord) Info() kwire.Info { return brokerRegistra
 // SetDefaults sets all fields to their defaults.
 func (m *BrokerRegistrationChangeRecord) SetDefaults() { *m = BrokerRegistrationChangeRecord{} }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *BrokerRegistrationChangeRecord) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.CordonedLogDirs == nil)
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *BrokerRegistrationChangeRecord) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 3 {

@@ -128,6 +128,11 @@ func (m *PartitionChangeRecord) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *PartitionChangeRecord) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && (m.Isr == nil || m.Replicas == nil || m.RemovingReplicas == nil || m.AddingReplicas == nil || m.Directories == nil || m.EligibleLeaderReplicas == nil || m.LastKnownElr == nil))
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *PartitionChangeRecord) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 2 {

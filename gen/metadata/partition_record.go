@@ -129,6 +129,11 @@ func (m *PartitionRecord) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *PartitionRecord) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && (m.EligibleLeaderReplicas == nil || m.LastKnownElr == nil))
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *PartitionRecord) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 2 {

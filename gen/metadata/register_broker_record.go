@@ -170,6 +170,11 @@ func (m *RegisterBrokerRecord) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *RegisterBrokerRecord) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.CordonedLogDirs == nil)
+}
+
 // FindEndPoint returns the first element of EndPoints with the given key, or
 // nil if there is none. It uses linear search.
 func (m *RegisterBrokerRecord) FindEndPoint(name string) *RegisterBrokerRecordBrokerEndpoint {

@@ -144,6 +144,11 @@ func (*RemoteLogSegmentMetadataRecord) Info() kwire.Info { return remoteLogSegme
 // SetDefaults sets all fields to their defaults.
 func (m *RemoteLogSegmentMetadataRecord) SetDefaults() { *m = RemoteLogSegmentMetadataRecord{} }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *RemoteLogSegmentMetadataRecord) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.CustomMetadata == nil)
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *RemoteLogSegmentMetadataRecord) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {

@@ -114,6 +114,11 @@ func (m *RemoteLogSegmentMetadataSnapshotRecord) SetDefaults() {
 	*m = RemoteLogSegmentMetadataSnapshotRecord{}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *RemoteLogSegmentMetadataSnapshotRecord) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.CustomMetadata == nil)
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *RemoteLogSegmentMetadataSnapshotRecord) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version != 0 {

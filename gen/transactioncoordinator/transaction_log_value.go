@@ -140,6 +140,11 @@ func (m *TransactionLogValue) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *TransactionLogValue) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.TransactionPartitions == nil)
+}
+
 // Encode appends m to dst in the given version. See [kwire.Message].
 func (m *TransactionLogValue) Encode(dst []byte, version int16) ([]byte, error) {
 	if m == nil || version < 0 || version > 1 {

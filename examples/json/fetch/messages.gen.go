@@ -22,7 +22,7 @@ import (
 
 // If this line does not compile, the version of kgen in go.mod does not support
 // this code. Regenerate the package, or require the kgen that generated it.
-const _ = codec.Generation7
+const _ = codec.Generation8
 
 // A Key is an API key, the number that identifies a type of request and its
 // response.
@@ -1067,6 +1067,11 @@ func (m *FetchResponsePartitionData) SetDefaults() {
 		AbortedTransactions:  []FetchResponseAbortedTransaction{},
 		PreferredReadReplica: -1,
 	}
+}
+
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *FetchResponsePartitionData) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && (m.AbortedTransactions == nil || m.Records == nil))
 }
 
 // GetDivergingEpoch returns DivergingEpoch, or its defaults if it or m is nil.

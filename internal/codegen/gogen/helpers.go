@@ -48,7 +48,7 @@ func structHelpers(m *model.Message, types *gotype.Types, s *model.Struct) []str
 			names = append(names, typ+"."+gotype.GetterName(s, f))
 		}
 	}
-	for _, printer := range gotype.Printers(m, s) {
+	for _, printer := range gotype.Printers(s) {
 		names = append(names, typ+"."+printer)
 	}
 	for _, find := range types.Finders(s) {

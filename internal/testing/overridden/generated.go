@@ -12,7 +12,7 @@ import (
 
 // If this line does not compile, the version of kgen in go.mod does not support
 // this code. Regenerate the package, or require the kgen that generated it.
-const _ = codec.Generation7
+const _ = codec.Generation8
 
 // A Key is an API key, the number that identifies a type of request and its
 // response.
@@ -1593,6 +1593,11 @@ func (m *OffsetFetchRequest) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *OffsetFetchRequest) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.Topics == nil)
+}
+
 // NewResponse returns the response to this request: an OffsetFetchResponse
 // with all fields set to their defaults.
 func (*OffsetFetchRequest) NewResponse() *OffsetFetchResponse { return NewOffsetFetchResponse() }
@@ -1660,6 +1665,11 @@ func (m *OffsetFetchRequestGroup) SetDefaults() {
 		MemberEpoch: -1,
 		Topics:      []OffsetFetchRequestTopics{},
 	}
+}
+
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *OffsetFetchRequestGroup) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.Topics == nil)
 }
 
 // NewOffsetFetchRequestTopics returns an OffsetFetchRequestTopics with all

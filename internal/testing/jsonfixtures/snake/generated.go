@@ -22,7 +22,7 @@ import (
 
 // If this line does not compile, the version of kgen in go.mod does not support
 // this code. Regenerate the package, or require the kgen that generated it.
-const _ = codec.Generation7
+const _ = codec.Generation8
 
 // A Key is an API key, the number that identifies a type of request and its
 // response.
@@ -466,6 +466,11 @@ func (m *Batch) SetDefaults() {
 		JobIDs:    []int32{},
 	}
 	m.Quota.SetDefaults()
+}
+
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *Batch) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && (m.Data == nil || m.JobIDs == nil))
 }
 
 // Encode appends m to dst in the given version. See [kwire.Message].
@@ -1988,7 +1993,7 @@ func (*StreamsGroupDescribeResponse) Info() kwire.Info { return streamsGroupDesc
 func (m *StreamsGroupDescribeResponse) SetDefaults() { *m = StreamsGroupDescribeResponse{} }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *StreamsGroupDescribeResponse) LogValue() codec.LogValue { return codec.Log(m) }
+func (m StreamsGroupDescribeResponse) LogValue() codec.LogValue { return codec.Log(&m) }
 
 // Encode returns an error, because this package was generated for the side that
 // only decodes the message.
@@ -2075,7 +2080,12 @@ func (m *StreamsGroupDescribeResponseTopology) SetDefaults() {
 }
 
 // LogValue returns m without its secrets, for package slog.
-func (m *StreamsGroupDescribeResponseTopology) LogValue() codec.LogValue { return codec.Log(m) }
+func (m StreamsGroupDescribeResponseTopology) LogValue() codec.LogValue { return codec.Log(&m) }
+
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *StreamsGroupDescribeResponseTopology) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.Subtopologies == nil)
+}
 
 // NewStreamsGroupDescribeResponseSubtopology returns a
 // StreamsGroupDescribeResponseSubtopology with all fields set to their

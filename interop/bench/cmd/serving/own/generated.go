@@ -12,7 +12,7 @@ import (
 
 // If this line does not compile, the version of kgen in go.mod does not support
 // this code. Regenerate the package, or require the kgen that generated it.
-const _ = codec.Generation7
+const _ = codec.Generation8
 
 // A Key is an API key, the number that identifies a type of request and its
 // response.
@@ -1435,6 +1435,11 @@ func (m *FetchResponsePartitionData) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *FetchResponsePartitionData) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && (m.AbortedTransactions == nil || m.Records == nil))
+}
+
 // GetDivergingEpoch returns DivergingEpoch, or its defaults if it or m is nil.
 func (m *FetchResponsePartitionData) GetDivergingEpoch() (s FetchResponseEpochEndOffset) {
 	if m != nil && m.DivergingEpoch != nil {
@@ -2590,6 +2595,11 @@ func (m *OffsetFetchRequest) SetDefaults() {
 	}
 }
 
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *OffsetFetchRequest) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.Topics == nil)
+}
+
 // NewResponse returns the response to this request: an OffsetFetchResponse
 // with all fields set to their defaults.
 func (*OffsetFetchRequest) NewResponse() *OffsetFetchResponse { return NewOffsetFetchResponse() }
@@ -2653,6 +2663,11 @@ func (m *OffsetFetchRequestGroup) SetDefaults() {
 		MemberEpoch: -1,
 		Topics:      []OffsetFetchRequestTopics{},
 	}
+}
+
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *OffsetFetchRequestGroup) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.Topics == nil)
 }
 
 // NewOffsetFetchRequestTopics returns an OffsetFetchRequestTopics with all
@@ -3394,7 +3409,8 @@ func (m *ProduceRequest) SetDefaults() { *m = ProduceRequest{} }
 // FindTopicData returns the first element of TopicData with the given key, or
 // nil if there is none. Some versions lack Name or TopicId. If no element
 // matches exactly, such a part of the key is ignored in elements where it has
-// its default, provided that another part matches. It uses linear search.
+// its default, provided that another part matches. To search only by name or
+// only by topicId, leave the other empty. It uses linear search.
 func (m *ProduceRequest) FindTopicData(name string, topicId kwire.UUID) *ProduceRequestTopicProduceData {
 	for i := range m.TopicData {
 		if e := &m.TopicData[i]; e.Name == name && e.TopicId == topicId {
@@ -3405,6 +3421,15 @@ func (m *ProduceRequest) FindTopicData(name string, topicId kwire.UUID) *Produce
 		if e := &m.TopicData[i]; (e.Name == name || e.Name == "") &&
 			(e.TopicId == topicId || e.TopicId == (kwire.UUID{})) &&
 			!(e.Name == "" && e.TopicId == (kwire.UUID{})) {
+			return e
+		}
+	}
+	if name == "" && topicId == (kwire.UUID{}) {
+		return nil
+	}
+	for i := range m.TopicData {
+		if e := &m.TopicData[i]; (name == "" || e.Name == name) &&
+			(topicId == (kwire.UUID{}) || e.TopicId == topicId) {
 			return e
 		}
 	}
@@ -3466,6 +3491,11 @@ func NewProduceRequestPartitionProduceData() *ProduceRequestPartitionProduceData
 
 // SetDefaults sets all fields to their defaults.
 func (m *ProduceRequestPartitionProduceData) SetDefaults() { *m = ProduceRequestPartitionProduceData{} }
+
+// MarshalJSONTo writes nothing. It makes encoding/json/v2 fail rather than write null as empty.
+func (m *ProduceRequestPartitionProduceData) MarshalJSONTo(e *codec.JSONEncoder) error {
+	return codec.CheckNull(e, m != nil && m.Records == nil)
+}
 
 // produceRequestSlabs batches the allocations of nested slices. See
 // [codec.Slab].
@@ -3800,7 +3830,8 @@ func (m *ProduceResponse) SetDefaults() { *m = ProduceResponse{} }
 // FindResponse returns the first element of Responses with the given key, or
 // nil if there is none. Some versions lack Name or TopicId. If no element
 // matches exactly, such a part of the key is ignored in elements where it has
-// its default, provided that another part matches. It uses linear search.
+// its default, provided that another part matches. To search only by name or
+// only by topicId, leave the other empty. It uses linear search.
 func (m *ProduceResponse) FindResponse(name string, topicId kwire.UUID) *ProduceResponseTopicProduceResponse {
 	for i := range m.Responses {
 		if e := &m.Responses[i]; e.Name == name && e.TopicId == topicId {
@@ -3811,6 +3842,15 @@ func (m *ProduceResponse) FindResponse(name string, topicId kwire.UUID) *Produce
 		if e := &m.Responses[i]; (e.Name == name || e.Name == "") &&
 			(e.TopicId == topicId || e.TopicId == (kwire.UUID{})) &&
 			!(e.Name == "" && e.TopicId == (kwire.UUID{})) {
+			return e
+		}
+	}
+	if name == "" && topicId == (kwire.UUID{}) {
+		return nil
+	}
+	for i := range m.Responses {
+		if e := &m.Responses[i]; (name == "" || e.Name == name) &&
+			(topicId == (kwire.UUID{}) || e.TopicId == topicId) {
 			return e
 		}
 	}
