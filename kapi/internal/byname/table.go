@@ -13,6 +13,7 @@ type Table struct {
 	body       reflect.Type
 	Topics     List
 	Partitions *byaddress.List
+	found      []string // the names of the lists and fields that were asked for, and fit
 
 	// Misfit describes the first field that exists, but has another type than was asked for.
 	Misfit error
@@ -26,9 +27,22 @@ func FindTable(body reflect.Type, topics, partitions string) Table {
 	}
 	inner := findStructs(outer.Elem(), PathOf(outer.Elem().Reflect(), partitions))
 	if inner == nil {
-		return Table{body: body}
+		return Table{body: body, found: []string{topics}}
 	}
-	return Table{body: body, Topics: outer, Partitions: inner}
+	return Table{body: body, Topics: outer, Partitions: inner, found: []string{topics, partitions}}
+}
+
+// Require returns Misfit, or an error for the first of the named lists and fields that the table has not found.
+func (t *Table) Require(names ...string) error {
+	if t.Misfit != nil {
+		return t.Misfit
+	}
+	for _, name := range names {
+		if !slices.Contains(t.found, name) {
+			return fmt.Errorf("%v lacks Kafka's field %s", t.body, name)
+		}
+	}
+	return nil
 }
 
 // OfBody returns the named field of the table's message.
@@ -73,7 +87,9 @@ func (t *Table) find(owner reflect.Type, name string, want reflect.Type, take fu
 	if f.Type == nullStringType && want.Kind() == reflect.String {
 		f.Index = slices.Concat(f.Index, PathOf(nullStringType, "Value"))
 	}
-	if !take(f.Index) && t.Misfit == nil {
+	if take(f.Index) {
+		t.found = append(t.found, name)
+	} else if t.Misfit == nil {
 		t.Misfit = fmt.Errorf("%v.%s has type %v, but Kafka's has %v", owner, name, f.Type, want)
 	}
 }

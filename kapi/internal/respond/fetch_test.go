@@ -2,7 +2,9 @@ package respond
 
 import (
 	"encoding/binary"
+	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -56,4 +58,55 @@ func TestCutRecordsFillsTheRoomInACopy(t *testing.T) {
 
 	wantPartitions(t, resp, []fetched{{Records: slices.Repeat(batch, 2)}})
 	wantPartitions(t, own, given)
+}
+
+func TestRulesRefuseAMessageWithoutANeededField(t *testing.T) {
+	type request[T any] struct {
+		kafka.FetchRequest
+		Topics []T
+	}
+	type response[P any] struct {
+		kafka.FetchResponse
+		Responses []struct{ Partitions []P }
+	}
+	type onlyInfo struct{ kwire.Message }
+	type withoutWait struct {
+		kwire.Message
+		MinBytes int32
+	}
+	type withoutMaxBytes struct {
+		kwire.Message
+		MinBytes, MaxWaitMs int32
+	}
+	type withoutPartitions struct {
+		kafka.FetchResponse
+		Responses []struct{ Topic string }
+	}
+	type withoutRecords struct {
+		ErrorCode     kerror.Code
+		HighWatermark int64
+	}
+	req, resp := new(kafka.FetchRequest), new(kafka.FetchResponse)
+
+	for field, messages := range map[string][2]kwire.Message{
+		"MinBytes":      {&onlyInfo{req}, resp},
+		"MaxWaitMs":     {&withoutWait{Message: req}, resp},
+		"MaxBytes":      {&withoutMaxBytes{Message: req}, resp},
+		"TopicId":       {new(request[struct{ Partitions []kafka.FetchRequestPartition }]), resp},
+		"Responses":     {req, &onlyInfo{resp}},
+		"Partitions":    {req, new(withoutPartitions)},
+		"ErrorCode":     {req, new(response[struct{ Records []byte }])},
+		"HighWatermark": {req, new(response[struct{ ErrorCode kerror.Code }])},
+		"Records":       {req, new(response[withoutRecords])},
+		"TopicData":     {&onlyInfo{new(kafka.ProduceRequest)}, new(kafka.ProduceResponse)},
+	} {
+		t.Run(field, func(t *testing.T) {
+			defer func() {
+				if got, want := fmt.Sprint(recover()), " lacks Kafka's field "+field; !strings.HasSuffix(got, want) {
+					t.Errorf("NewRules panics with %s, want that the message%s", got, want)
+				}
+			}()
+			NewRules(kafka.Key(messages[0].Info().APIKey), messages[0], messages[1])
+		})
+	}
 }
