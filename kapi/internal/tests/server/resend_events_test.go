@@ -1,8 +1,10 @@
 package server_test
 
 import (
+	"slices"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
@@ -148,4 +150,72 @@ func TestRestoringAKnownBatchForgetsNoOther(t *testing.T) {
 			s.want(t, 0, 1, 2, 3, 4)
 		})
 	}
+}
+
+// The node follows a shared log, and is two batches behind its own handler.
+func TestLateRestoreRefusesNoBatch(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newStoringServer(noDelay)
+		c := NewPipeClient(t, &s.Server)
+
+		for sequence := range int32(8) {
+			c.Exchange(SequencedRequest(-1, sequence, 1), 9)
+			s.restore(max(0, sequence-2))
+		}
+
+		s.want(t, 0, 1, 2, 3, 4, 5, 6, 7)
+	})
+}
+
+// A leader passes each batch to Restore as it commits it, while its producer has more in flight.
+func TestRestoreAtCommitDelaysNoBatch(t *testing.T) {
+	const batches, pause, commitTime = 10, 10 * time.Millisecond, 25 * time.Millisecond
+	synctest.Test(t, func(t *testing.T) {
+		s, start := new(storingServer), time.Now()
+		kapi.Handle(&s.Server, func(h *Header, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+			sequence, committed := sequenceIn(req), time.After(commitTime)
+			if delay := time.Since(start) - time.Duration(sequence)*pause; delay > 0 {
+				t.Errorf("batch %d has waited %v for the earlier ones", sequence, delay)
+			}
+			return kapi.Later(func(error) error {
+				<-committed
+				s.restore(sequence)
+				OnlyResult(resp).BaseOffset = int64(sequence)
+				return nil
+			})
+		})
+		c := NewPipeClient(t, &s.Server)
+		go func() {
+			for sequence := range int32(batches) {
+				c.Post(sequencedFrame(sequence))
+				time.Sleep(pause)
+			}
+		}()
+
+		WantCodes(t, c.ProduceCodes(batches), make([]kerror.Code, batches)...)
+	})
+}
+
+// docs/reference/limits.md promises 65,536 pairs of a producer and a partition.
+func TestRestoreKeepsThePromisedNumberOfPairs(t *testing.T) {
+	const producers, partitions = 256, 256
+	synctest.Test(t, func(t *testing.T) {
+		s := newStoringServer(noDelay)
+		for id := range int64(producers) {
+			batch := requestAt(1000, id, 0, "pear").TopicData[0].PartitionData[0].Records
+			for partition := range int32(partitions) {
+				s.Restore("orders", kwire.UUID{1}, partition, id, batch)
+			}
+		}
+		oldest := requestAt(1000, 0, 0, "pear")
+		topic := &oldest.TopicData[0]
+		topic.PartitionData = slices.Repeat(topic.PartitionData, partitions)
+		for i := range topic.PartitionData {
+			topic.PartitionData[i].Index = int32(i)
+		}
+
+		s.produce(t, oldest, 9)
+
+		s.want(t)
+	})
 }
