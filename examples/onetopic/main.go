@@ -50,18 +50,14 @@ func describe(addr *net.TCPAddr, req *kafka.MetadataRequest, resp *kafka.Metadat
 	broker.NodeId, broker.Host, broker.Port = nodeID, addr.IP.String(), int32(addr.Port)
 	resp.ClusterId, resp.ControllerId = kwire.StringOf("my-cluster"), nodeID
 
-	name, id := kwire.StringOf("orders"), kwire.UUID{1}
 	if req.Topics == nil { // null means all topics
-		kwire.Add(&resp.Topics).Name = name
+		kwire.Add(&resp.Topics).Name = kwire.StringOf("orders")
 	}
 	for i := range resp.Topics { // prefilled from the request
-		switch topic := &resp.Topics[i]; {
-		case topic.Name == name || topic.TopicId == id:
-			topic.Name, topic.TopicId = name, id
+		switch topic := &resp.Topics[i]; topic.Name.Value {
+		case "orders":
 			partition := kwire.Add(&topic.Partitions)
 			partition.LeaderId, partition.ReplicaNodes, partition.IsrNodes = nodeID, []int32{nodeID}, []int32{nodeID}
-		case topic.TopicId != kwire.UUID{}:
-			topic.ErrorCode = kerror.UnknownTopicId
 		default:
 			topic.ErrorCode = kerror.UnknownTopicOrPartition
 		}

@@ -55,6 +55,8 @@ func newBroker(server *kapi.Server, addr, dir string, linger time.Duration) (*br
 	kapi.HandleContext(server, b.fetch)
 	kapi.Handle(server, b.listOffsets)
 	server.Limits = kapi.Versions{kafka.KeyListOffsets: {Lowest: 0, Highest: 6}} // later versions add kinds of search
+
+	server.TopicIDs = true // because findPartition takes either
 	return b, nil
 }
 

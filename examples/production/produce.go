@@ -37,7 +37,8 @@ func (b *broker) produce(ctx context.Context, h *kapi.RequestHeader, req *kafka.
 		return nil // the failures are in the results
 	}
 
-	// Refuse a batch here, not in Later. The server then knows of it before it passes us the next one.
+	// Refuse a batch here, in its prefilled result, and not in Later. The server then passes us no batch
+	// behind it, even if we return Later for other partitions.
 	header, code := checkBatch(batch, h.RequestApiVersion)
 	if result.ErrorCode = code; code != kerror.None {
 		return nil
