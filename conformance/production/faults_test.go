@@ -2,12 +2,7 @@
 
 package production_test
 
-import (
-	"encoding/binary"
-	"errors"
-	"io"
-	"net"
-)
+import "encoding/binary"
 
 // A fault decides what becomes of the victim of a link. It must close the link's connection
 // to the service. That to the client closes when it returns.
@@ -65,7 +60,7 @@ func delayRequest(r *relay, l *link) {
 	})
 }
 
-// stallWrite lets a write take until the producer gives up on the connection.
+// stallWrite lets a write take until the producer gives up on it.
 func stallWrite(r *relay, l *link) {
 	defer l.server.Close()
 	if !l.send() {
@@ -73,7 +68,7 @@ func stallWrite(r *relay, l *link) {
 	}
 	thaw := r.service.freeze()
 	defer thaw()
-	if _, err := io.Copy(io.Discard, l.client); !errors.Is(err, net.ErrClosed) { // it was not the relay that closed it
+	if l.awaitTimeout() {
 		r.note(timedOut)
 	}
 }

@@ -1,7 +1,8 @@
 //go:build unix
 
 // Package production_test runs real producers against the program in examples/production, through
-// faults of the network and kills of the process, and then reads the records back.
+// faults of the network and kills of the process, and then reads the records back. It also runs them
+// against that program's pattern with two partitions.
 package production_test
 
 import (
@@ -21,6 +22,8 @@ import (
 	"github.com/kgen-go/kgen/conformance/internal/paced"
 )
 
+var producers = append(slices.Clone(paced.Clients), paced.KafkaJS)
+
 func TestAcknowledgedRecordsAreReadOnceAndInOrder(t *testing.T) {
 	program := kgencmd.BuildExample(t, "production")
 	rates := []struct {
@@ -33,7 +36,7 @@ func TestAcknowledgedRecordsAreReadOnceAndInOrder(t *testing.T) {
 		{"fast", 20_000, 500, 0},                  // full batches
 	}
 
-	for _, client := range paced.Clients {
+	for _, client := range producers {
 		for _, rate := range rates {
 			t.Run(client.Name+"/"+rate.name, func(t *testing.T) {
 				t.Parallel()
@@ -51,10 +54,7 @@ func TestAcknowledgedRecordsAreReadOnceAndInOrder(t *testing.T) {
 
 				report := client.Send(t, load, []string{r.addr})[r.addr]
 
-				if len(report.Acknowledged) != load.Records {
-					t.Fatalf("%d records were acknowledged, want %d; %d failed, first with %q",
-						len(report.Acknowledged), load.Records, len(report.Failures), report.Failures[:min(1, len(report.Failures))])
-				}
+				checkAcknowledged(t, report, load)
 				checkRecords(t, report, consume(t, r.addr))
 				checkFaults(t, r)
 			})
@@ -88,10 +88,19 @@ func consume(t *testing.T, addr string) (keys []int) {
 	return keys
 }
 
-func checkRecords(t *testing.T, report *paced.Report, keys []int) {
-	d := paced.FindDamage([][]int{keys}, report.Acknowledged)
+func checkAcknowledged(t *testing.T, report *paced.Report, load paced.Load) {
+	if len(report.Acknowledged) != load.Records {
+		t.Fatalf("%d records were acknowledged, want %d; %d failed, first with %q",
+			len(report.Acknowledged), load.Records, len(report.Failures), report.Failures[:min(1, len(report.Failures))])
+	}
+}
+
+// checkRecords takes the keys in each partition.
+func checkRecords(t *testing.T, report *paced.Report, partitions ...[]int) {
+	d := paced.FindDamage(partitions, report.Acknowledged)
 	misplaced := 0
 	for i, offset := range report.Offsets {
+		keys := partitions[report.Acknowledged[i]%len(partitions)]
 		if offset < 0 || offset >= int64(len(keys)) || keys[offset] != report.Acknowledged[i] {
 			misplaced++
 		}

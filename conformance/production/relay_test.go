@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -36,8 +37,8 @@ type relay struct {
 	mu       sync.Mutex
 	faults   []fault
 	struck   int
-	late     func()           // delivers the request that a fault has delayed; may be nil
-	missed   map[uint32]event // by checksum, the stored batches whose responses were dropped, and what a resend counts as
+	late     func()            // delivers the request that a fault has delayed; may be nil
+	missed   map[batchID]event // the stored batches whose responses were dropped, and what a resend counts as
 	happened map[event]int
 	trace    []string // of the batches and their results, for a test that fails
 }
@@ -48,7 +49,7 @@ type event string
 func startRelay(t *testing.T, program string, keys int, faults []fault) *relay {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	check(t, err)
-	r := &relay{t: t, addr: l.Addr().String(), keys: keys, faults: faults, missed: map[uint32]event{}, happened: map[event]int{}}
+	r := &relay{t: t, addr: l.Addr().String(), keys: keys, faults: faults, missed: map[batchID]event{}, happened: map[event]int{}}
 	r.service = startService(t, program, r.addr)
 
 	var running sync.WaitGroup
@@ -168,12 +169,37 @@ func (l *link) awaitAcknowledgment() bool {
 	return <-l.acknowledged
 }
 
+// awaitTimeout discards the client's requests until it gives up on the victim, and reports whether it has.
+// KafkaJS then resends it on the same connection, and the others close that.
+func (l *link) awaitTimeout() bool {
+	for {
+		frame, err := kwire.ReadFrame(l.client, nil, 1<<30)
+		if err != nil {
+			return !errors.Is(err, net.ErrClosed) // it was not the relay that closed it
+		}
+		if p := readProduce(frame); p != nil && p.id() == l.victim.id() {
+			return true
+		}
+	}
+}
+
 // A produce is a Produce request with one batch.
 type produce struct {
 	frame   []byte
 	header  *kafka.RequestHeader
 	batch   records.Batch
 	lastKey int
+}
+
+// A batchID is the same in a resend, whose checksum can differ.
+type batchID struct {
+	producer int64
+	epoch    int16
+	sequence int32
+}
+
+func (p *produce) id() batchID {
+	return batchID{p.batch.ProducerID, p.batch.ProducerEpoch, p.batch.BaseSequence}
 }
 
 func (p *produce) String() string {
@@ -201,9 +227,9 @@ func readProduce(frame []byte) *produce {
 func (r *relay) faultFor(p *produce) fault {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if e, isResent := r.missed[p.batch.CRC]; isResent {
+	if e, isResent := r.missed[p.id()]; isResent {
 		r.happened[e]++
-		delete(r.missed, p.batch.CRC)
+		delete(r.missed, p.id())
 	}
 
 	if r.struck == len(r.faults) || p.lastKey < r.keys*(r.struck+1)/(len(r.faults)+1) {
@@ -217,7 +243,7 @@ func (r *relay) faultFor(p *produce) fault {
 func (r *relay) expectResend(p *produce, e event) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.missed[p.batch.CRC] = e
+	r.missed[p.id()] = e
 }
 
 // delay runs deliver just before the next fault.

@@ -1,5 +1,5 @@
 // Package paced sends numbered records at a given rate, with the idempotent producers of Kafka,
-// librdkafka and franz-go.
+// librdkafka, franz-go and KafkaJS.
 package paced
 
 import (
@@ -19,6 +19,7 @@ import (
 
 	"github.com/kgen-go/kgen/conformance/internal/cluster"
 	"github.com/kgen-go/kgen/conformance/internal/java"
+	"github.com/kgen-go/kgen/conformance/internal/node"
 	"github.com/kgen-go/kgen/conformance/internal/python"
 )
 
@@ -54,12 +55,15 @@ type Client struct {
 	Send func(tb testing.TB, l Load, addrs []string) map[string]*Report
 }
 
-// Clients has one client for each library.
+// Clients has one client for each library that keeps several requests in flight.
 var Clients = []Client{
 	{"java", sendWithJava},
 	{"librdkafka", sendWithLibrdkafka},
 	{"franz-go", sendWithFranzGo},
 }
+
+// KafkaJS sends one request at a time, and gives a batch new timestamps when it resends it.
+var KafkaJS = Client{"kafkajs", sendWithKafkaJS}
 
 func newReports(addrs []string) map[string]*Report {
 	reports := map[string]*Report{}
@@ -81,6 +85,11 @@ func sendWithJava(tb testing.TB, l Load, addrs []string) map[string]*Report {
 func sendWithLibrdkafka(tb testing.TB, l Load, addrs []string) map[string]*Report {
 	packages := python.Install(tb, "../librdkafka/testdata/requirements.txt") // paths start at the directory of the test
 	return sendWithProgram(tb, packages.Command(patience(tb), "../internal/paced/paced.py"), l, addrs)
+}
+
+func sendWithKafkaJS(tb testing.TB, l Load, addrs []string) map[string]*Report {
+	packages := node.Install(tb, "../internal/paced/package.json")
+	return sendWithProgram(tb, packages.Command(patience(tb), "../internal/paced/paced.cts"), l, addrs)
 }
 
 // sendWithProgram runs a command with the arguments and the output that PacedTool.java describes.
