@@ -56,11 +56,12 @@ var (
 	}
 )
 
+// newServer sets TopicIDs, because the costliest requests are in the highest versions.
 func (s scale) newServer() *kapi.Server {
 	if s == full {
-		return new(kapi.Server)
+		return &kapi.Server{TopicIDs: true}
 	}
-	return &kapi.Server{MaxFrame: s.frame, MaxElements: s.elements, MemoryBudget: s.budget}
+	return &kapi.Server{TopicIDs: true, MaxFrame: s.frame, MaxElements: s.elements, MemoryBudget: s.budget}
 }
 
 type trial struct {
@@ -137,7 +138,7 @@ func runTrials(t *testing.T, size scale) {
 }
 
 func startBroker(t *testing.T, size scale) (addr string) {
-	broker := &kapi.Server{Log: func(error) {}}
+	broker := &kapi.Server{TopicIDs: true, Log: func(error) {}}
 	serveAll(broker, size)
 	kapi.Handle(broker, func(_ *kapi.RequestHeader, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
 		resp.Brokers = []kafka.MetadataResponseBroker{{NodeId: 1, Host: "127.0.0.1", Port: int32(broker.Addr().Port)}}
