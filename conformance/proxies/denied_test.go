@@ -6,7 +6,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kgen-go/kgen/conformance/internal/cluster"
 	"github.com/kgen-go/kgen/conformance/internal/java"
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
@@ -15,8 +14,8 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// Java identifies topics by ID wherever it can, which a check of names would miss.
-func TestJavaCannotUseDeniedTopic(t *testing.T) {
+// testDeniedTopic uses Java, which identifies topics by ID wherever it can. A check of names would miss those.
+func testDeniedTopic(t *testing.T, admin *kapi.Cluster, broker string) {
 	const want = `write denied: TopicAuthorizationException
 read denied classic: TopicAuthorizationException
 read denied consumer: TopicAuthorizationException
@@ -27,13 +26,6 @@ share: UnsupportedVersionException
 delete by name: TopicAuthorizationException
 delete by ID: UnsupportedVersionException
 `
-	c, err := cluster.Start(1, nil)
-	check(t, err)
-	t.Cleanup(c.Stop)
-	broker := c.Brokers[0].Addr
-	admin, err := kapi.Connect(t.Context(), broker, "admin")
-	check(t, err)
-	defer admin.Close()
 	createTopic(t, admin, "open")
 	createTopic(t, admin, "denied")
 
@@ -41,13 +33,10 @@ delete by ID: UnsupportedVersionException
 	kapi.HandleContext(handlers, forwardUnlessDenied[*kafka.ProduceRequest, *kafka.ProduceResponse])
 	kapi.HandleContext(handlers, forwardUnlessDenied[*kafka.FetchRequest, *kafka.FetchResponse])
 	kapi.HandleContext(handlers, forwardUnlessDenied[*kafka.DeleteTopicsRequest, *kafka.DeleteTopicsResponse])
-	check(t, handlers.Forward(kapi.Gateway{Addrs: []string{broker}}))
-	check(t, handlers.Start("127.0.0.1:0"))
-	defer handlers.Close()
 	allow := func(_ context.Context, _ kreflect.Entity, name string) bool { return name != "denied" }
 
 	for name, gateway := range map[string]string{
-		"handlers": handlers.Addr().String(),
+		"handlers": serveGateway(t, handlers, kapi.Gateway{}, broker),
 		"Allow":    startGateway(t, kapi.Gateway{Allow: allow}, broker),
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -14,8 +14,12 @@ import (
 
 // startGateway returns the address of a gateway with the policy in g.
 func startGateway(t *testing.T, g kapi.Gateway, broker string) string {
+	return serveGateway(t, &kapi.Server{Lenient: true, Log: func(error) {}}, g, broker)
+}
+
+// serveGateway is startGateway with a server of the test's.
+func serveGateway(t *testing.T, server *kapi.Server, g kapi.Gateway, broker string) string {
 	g.Addrs = []string{broker}
-	server := &kapi.Server{Lenient: true, Log: func(error) {}}
 	check(t, server.Forward(g))
 	check(t, server.Start("127.0.0.1:0"))
 	t.Cleanup(func() { server.Close() })
