@@ -47,6 +47,7 @@ func TestOpenStorage(t *testing.T) {
 			"00000000000000000000-00000000000000000002.batch": corrupt,
 		}, nil, "is corrupt after 0 bytes"},
 		{"corrupt batch before a good one", map[string]string{segment0: batch + corrupt + batch}, nil, "is corrupt after 75 bytes"},
+		{"corrupt length before a good batch", map[string]string{segment0: batch[:9] + "\x01" + batch[10:] + batch}, nil, "is corrupt after 0 bytes"},
 		{"missing segment", map[string]string{segment0: batch, segment4: batch}, nil, "records are missing"},
 		{"truncated older segment", map[string]string{segment0: batch + batch[:40], segment4: batch}, nil, "records are missing"},
 	}
@@ -99,9 +100,8 @@ func TestOpenStorage(t *testing.T) {
 func TestDamageToAcknowledgedBatchesIsNotDropped(t *testing.T) {
 	size := len(twoRecords)
 	for name, damage := range map[string]func([]byte) []byte{
-		"first length": func(data []byte) []byte { data[9] ^= 1; return data },
-		"last batch":   func(data []byte) []byte { data[2*size+30] ^= 1; return data },
-		"truncated":    func(data []byte) []byte { return data[:2*size] },
+		"last batch": func(data []byte) []byte { data[2*size+30] ^= 1; return data },
+		"truncated":  func(data []byte) []byte { return data[:2*size] },
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
