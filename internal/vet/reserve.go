@@ -88,7 +88,7 @@ func (x *syntaxIndex) helperOperands(e ast.Expr) []ast.Expr {
 		return nil
 	}
 	operands := append([]ast.Expr{x.assignedTo(call)}, call.Args...)
-	if method, ok := call.Fun.(*ast.SelectorExpr); ok {
+	if method, ok := calleeExpr(call).(*ast.SelectorExpr); ok {
 		operands = append(operands, method.X)
 	}
 	return operands

@@ -48,7 +48,7 @@ func (x *syntaxIndex) isNewError(e ast.Expr) bool {
 	if !ok {
 		return false
 	}
-	method, ok := ast.Unparen(call.Fun).(*ast.SelectorExpr)
+	method, ok := calleeExpr(call).(*ast.SelectorExpr)
 	if !ok || method.Sel.Name != "Err" {
 		return false
 	}

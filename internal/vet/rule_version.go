@@ -84,7 +84,7 @@ func (c *checker) methodCall(e ast.Expr, name string) (method *types.Func, opera
 		return nil, nil
 	}
 
-	selector, isSelector := ast.Unparen(call.Fun).(*ast.SelectorExpr)
+	selector, isSelector := calleeExpr(call).(*ast.SelectorExpr)
 	method, ok = c.callee(call).(*types.Func)
 	if !ok || !isSelector {
 		return nil, nil
