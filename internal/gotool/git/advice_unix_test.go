@@ -134,3 +134,27 @@ func followAdvice(t *testing.T, shell string, r *Repository, revision string, n 
 		t.Errorf("after %s: %v", command, err)
 	}
 }
+
+func TestMissingCommitIsNamed(t *testing.T) {
+	origin, _ := newOrigin(t, "other")
+
+	// A CI system passes zeros for the commit before the first push.
+	for _, hash := range []string{strings.Repeat("1", 40), strings.Repeat("0", 40)} {
+		_, err := At(origin).Root(hash)
+
+		if want := "the clone has no commit " + hash; fmt.Sprint(err) != want {
+			t.Errorf("Root(%q) = %v, want %q", hash, err, want)
+		}
+	}
+
+	t.Run("unless git fails for another reason", func(t *testing.T) {
+		dir := t.TempDir()
+		t.Setenv("GIT_CEILING_DIRECTORIES", filepath.Dir(dir))
+
+		_, err := At(dir).Root(strings.Repeat("1", 40))
+
+		if !strings.HasPrefix(fmt.Sprint(err), "git: ") {
+			t.Errorf("Root() = %v, want git's error", err)
+		}
+	})
+}
