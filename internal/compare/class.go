@@ -11,10 +11,10 @@ type Class string
 
 // The classes, most severe first.
 const (
-	// Wire: the encoding changed, in a version that both sets have or in a
-	// stored record.
+	// Wire: the encoding or its meaning changed, in a version that both sets have
+	// or in a stored record.
 	Wire Class = "wire"
-	// Drops: a version or message was removed, which old peers may need.
+	// Drops: a version, a message or a tag was removed, which old peers may need.
 	Drops Class = "drops"
 	// Source: Go code that uses the generated package may no longer compile, or
 	// may behave differently.

@@ -26,9 +26,9 @@ func Advise(diffs []compare.Difference) (level Level, why string) {
 
 	switch worst {
 	case compare.Wire:
-		return Major, "programs with the old and the new code encode some messages differently, in a version that both support"
+		return Major, "programs with the old and the new code encode or read some messages differently, in a version that both support"
 	case compare.Drops:
-		return Major, "messages or versions were removed"
+		return Major, "messages, versions or tags were removed"
 	case compare.Source:
 		return Major, "code that uses the package may no longer compile, or may behave differently"
 	case compare.Added:
@@ -37,5 +37,5 @@ func Advise(diffs []compare.Difference) (level Level, why string) {
 		}
 		return Minor, "there are additions, but no other changes"
 	}
-	return Patch, "nothing changes for code that uses the package"
+	return Patch, "the encodings and the exported names are the same"
 }

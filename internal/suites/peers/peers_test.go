@@ -18,8 +18,8 @@ import (
 )
 
 var (
-	firstSeed = flag.Uint64("first-seed", 0, "the first seed of TestPeers")
-	seeds     = flag.Uint64("seeds", 100, "the number of schemas that TestPeers edits")
+	firstSeed = flag.Uint64("first-seed", 0, "the first seed of each test")
+	seeds     = flag.Uint64("seeds", 100, "the number of schemas that each test edits")
 )
 
 // If a peer with one schema cannot read what a peer with the other schema
@@ -37,7 +37,7 @@ func TestPeers(t *testing.T) {
 		var peers []peer
 		for _, r := range history {
 			p := peer{revision: r, compared: r.set}
-			if seed%generateEvery == 0 && !hasUnusedTag(p.message()) {
+			if seed%generateEvery == 0 && !hasUnusedTag(p.message) {
 				p.compared = generated(t, r.set).Set
 			}
 			peers = append(peers, p)
@@ -64,16 +64,14 @@ type peer struct {
 	compared *model.Set // the revision's set, or what -report reads from its Go code
 }
 
-func (p peer) message() *model.Message { return p.set.Messages[0] }
-
 type versionCounts struct{ broken, intact int }
 
 // misses describes the broken versions that Sets does not report, with either peer as the old one.
 func (c *versionCounts) misses(random *rand.Rand, a, b peer) []string {
 	broken := map[int16]error{}
-	shared := a.message().Valid.Intersect(b.message().Valid)
+	shared := a.message.Valid.Intersect(b.message.Valid)
 	for v := shared.Low; v <= shared.High; v++ {
-		if broken[v] = (exchange{random, v}).bothWays(a.message(), b.message()); broken[v] != nil {
+		if broken[v] = (exchange{random, v}).bothWays(a.message, b.message); broken[v] != nil {
 			c.broken++
 		} else {
 			c.intact++
@@ -84,7 +82,7 @@ func (c *versionCounts) misses(random *rand.Rand, a, b peer) []string {
 	for _, update := range []struct{ old, new peer }{{a, b}, {b, a}} {
 		diffs := compare.Sets(update.old.compared, update.new.compared)
 		for v := shared.Low; v <= shared.High; v++ {
-			mayChange := update.old.Unstable && v == update.old.message().Valid.High
+			mayChange := update.old.Unstable && v == update.old.message.Valid.High
 			if broken[v] != nil && !mayChange && !changesWire(diffs, v) {
 				misses = append(misses, fmt.Sprintf("version %d: %v\nold %s\nnew %s\n%q",
 					v, broken[v], update.old, update.new, diffs))
@@ -159,17 +157,22 @@ func (x exchange) send(writer, reader *model.Message) error {
 }
 
 func (x exchange) receive(reader *model.Message, data []byte, sent *value.Struct) error {
-	options := layout.Options{NoTree: true, Values: true}
-	d, err := new(layout.Catalog).Decode(data, reader, x.version, layout.BodyOnly, options)
-	switch {
-	case err != nil:
-		return err
-	case d.Fault != nil || d.Leftover > 0:
-		return fmt.Errorf("%x: %s", data, d.Problem())
-	case !x.sameValue(sent, d.Body):
+	got, err := decode(data, reader, x.version)
+	if err == nil && !x.sameValue(sent, got) {
 		return fmt.Errorf("%x: a field has another value", data)
 	}
-	return nil
+	return err
+}
+
+func decode(data []byte, m *model.Message, version int16) (*value.Struct, error) {
+	d, err := new(layout.Catalog).Decode(data, m, version, layout.BodyOnly, layout.Options{NoTree: true, Values: true})
+	switch {
+	case err != nil:
+		return nil, err
+	case d.Fault != nil || d.Leftover > 0:
+		return nil, fmt.Errorf("%x: %s", data, d.Problem())
+	}
+	return d.Body, nil
 }
 
 func (x exchange) sameValue(sent, received any) bool {
