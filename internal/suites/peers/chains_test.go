@@ -56,7 +56,7 @@ func TestChainsOfEdits(t *testing.T) {
 	if *seeds < 100 {
 		return
 	}
-	if accepted < int(*seeds)*triesPerChain/5 {
+	if accepted < int(*seeds)*triesPerChain/6 {
 		t.Errorf("only %d changes passed", accepted)
 	}
 	for _, edit := range ordinaryEdits {

@@ -135,6 +135,11 @@ var ordinaryEdits = []editKind{
 
 	{"add", 6, (*editor).add},
 	{"remove", 4, func(e *editor) { e.take() }},
+	{"remove a tagged field", 4, func(e *editor) {
+		if e.field.Tag != nil {
+			e.take()
+		}
+	}},
 	{"move", 1, func(e *editor) { e.insert(e.take()) }},
 	{"rename", 1, func(e *editor) { e.field.Name = e.newName("Field") }},
 	{"type", 2, (*editor).retype},
