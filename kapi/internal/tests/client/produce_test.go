@@ -373,6 +373,24 @@ func TestProduceWithoutProducerID(t *testing.T) {
 	}
 }
 
+// Without numbers, each retry after REQUEST_TIMED_OUT would store the batch again.
+func TestFailedRequestForProducerIDKeepsIdempotence(t *testing.T) {
+	l := newFakeLeader()
+	onLeader(l, func(req *kafka.InitProducerIdRequest, resp *kafka.InitProducerIdResponse) error {
+		if l.requests[kafka.KeyInitProducerId] == 1 {
+			return kerror.UnknownServerError.Err()
+		}
+		return l.initProducerID(req, resp)
+	})
+	l.afterStore = []error{kerror.RequestTimedOut.Err()}
+	c := l.connect(t, 0)
+
+	WantError(t, ErrOf(c.Produce(t.Context(), "t", 0, batchOfValues("failed"))), kerror.UnknownServerError.Err())
+	produceValues(t, c, "once")
+
+	l.wantValues(t, "once")
+}
+
 func TestProduceWaitsForProducerID(t *testing.T) {
 	l := newFakeLeader()
 	failures := []error{kerror.CoordinatorLoadInProgress.Err(), ErrHangUp, kerror.CoordinatorNotAvailable.Err()}
