@@ -1,6 +1,7 @@
 package client_test
 
 import (
+	"context"
 	"errors"
 	"io"
 	"strings"
@@ -13,6 +14,7 @@ import (
 	"github.com/kgen-go/kgen/kapi"
 	. "github.com/kgen-go/kgen/kapi/internal/tests/kapitest"
 	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/records"
 )
 
@@ -236,26 +238,34 @@ func BenchmarkManyBrokers(b *testing.B) {
 	}
 }
 
-func TestZeroClusterFailsForLackOfAddresses(t *testing.T) {
-	for name, call := range map[string]func(*kapi.Cluster) error{
-		"Any": func(c *kapi.Cluster) error {
-			_, err := c.Any(t.Context())
-			return err
-		},
-		"Ask": func(c *kapi.Cluster) error {
-			_, err := kapi.Ask(t.Context(), c, kafka.NewMetadataRequest())
-			return err
-		},
-		"Produce": func(c *kapi.Cluster) error {
-			_, err := c.Produce(t.Context(), "t", 0, batchOfValues("a"))
-			return err
-		},
-	} {
+func TestClusterFailsForLackOfAddresses(t *testing.T) {
+	calls := map[string]clusterCall{
+		"Any":         callAny,
+		"Broker":      func(ctx context.Context, c *kapi.Cluster) error { return ErrOf(c.Broker(ctx, 0)) },
+		"Metadata":    callMetadata,
+		"Produce":     callProduce,
+		"Fetch":       callFetch,
+		"Offsets":     callOffsets,
+		"AskAll":      callEveryBroker,
+		"any broker":  callOf(kafka.NewMetadataRequest()),
+		"bootstrap":   callOf(kafka.NewApiVersionsRequest()),
+		"all brokers": callOf(kafka.NewListGroupsRequest()),
+		"controller":  callDeleteTopic,
+		"group":       callHeartbeat,
+		"groups":      callOf(&kafka.DeleteGroupsRequest{GroupsNames: []string{"g"}}),
+		"transaction": callOf(&kafka.DescribeTransactionsRequest{TransactionalIds: []string{"x"}}),
+	}
+	for name, call := range calls {
 		t.Run(name, func(t *testing.T) {
-			c := new(kapi.Cluster)
-			defer c.Close()
-
-			WantErrorText(t, call(c), "Config.Addrs is empty")
+			failed, _ := kapi.Config{}.Connect(t.Context())
+			for _, c := range []*kapi.Cluster{new(kapi.Cluster), failed} {
+				WantErrorText(t, call(t.Context(), c), "Config.Addrs is empty")
+				c.Close()
+			}
 		})
 	}
+}
+
+func callOf[R kwire.Message](req kapi.Request[R]) clusterCall {
+	return func(ctx context.Context, c *kapi.Cluster) error { return ErrOf(kapi.Ask(ctx, c, req)) }
 }
