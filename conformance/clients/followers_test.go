@@ -19,7 +19,7 @@ import (
 )
 
 // followerSettings make compaction and retention prompt. A replica copies one batch for each fetch, and
-// either broker can coordinate transactions.
+// either broker can coordinate transactions. Quotas apply to a second, instead of ten.
 const followerSettings = `
 unclean.leader.election.enable=true
 replica.fetch.max.bytes=1
@@ -29,6 +29,7 @@ log.cleaner.backoff.ms=100
 log.cleaner.dedupe.buffer.size=4194304
 log.initial.task.delay.ms=0
 log.retention.check.interval.ms=200
+quota.window.num=2
 `
 
 // Readers get an error when their log has been replaced, and only then.
@@ -48,8 +49,11 @@ func TestFollowers(t *testing.T) {
 			test(op, c)
 		})
 	}
+	var quota sync.WaitGroup // it mostly waits, and has its own topic
+	quota.Go(func() { t.Run("quota", func(t *testing.T) { testReadersUnderQuota(t, brokers.Brokers[1].Addr) }) })
 	run("elections", testFollowersOfCleanElections)
 	run("compaction", testFollowersOfCompaction)
+	quota.Wait()
 	run("replacements", testFollowersOfReplacements) // last, because it removes a broker
 }
 
