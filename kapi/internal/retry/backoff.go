@@ -2,8 +2,11 @@ package retry
 
 import (
 	"cmp"
+	"errors"
 	"math/rand/v2"
 	"time"
+
+	"github.com/kgen-go/kgen/kapi/internal/fault"
 )
 
 const (
@@ -16,7 +19,8 @@ const (
 const minBackoff, maxBackoff = 50 * time.Millisecond, time.Second
 
 // A Backoff paces the retries of a request. Patience leaves out the slowest attempt, because
-// one attempt alone can outlast it: in a queue, in a rebalance or dialing a dead host.
+// one attempt alone can outlast it: in a queue, in a rebalance or dialing a dead host. It also leaves out
+// the wait on a dead connection that the client has kept after a timeout, which says nothing about the cluster.
 type Backoff struct {
 	firstFailure time.Time     // zero until the first Next; Excuse moves it
 	slowest      time.Duration // of the attempts that were passed to Excuse
@@ -24,12 +28,16 @@ type Backoff struct {
 	brief        bool          // give up after briefPatience
 }
 
-// Excuse takes the duration of each failed attempt, before Next is called for it.
-func (b *Backoff) Excuse(took time.Duration) {
-	if took > b.slowest && !b.firstFailure.IsZero() {
-		b.firstFailure = b.firstFailure.Add(took - b.slowest)
+// Excuse takes the duration and the error of each failed attempt, before Next is called for it.
+func (b *Backoff) Excuse(took time.Duration, err error) {
+	excused := took
+	if !errors.Is(err, fault.ErrSpared) {
+		excused = max(0, took-b.slowest)
+		b.slowest += excused
 	}
-	b.slowest = max(b.slowest, took)
+	if !b.firstFailure.IsZero() {
+		b.firstFailure = b.firstFailure.Add(excused)
+	}
 }
 
 // FailingSince returns when Patience began to count, or the zero time before the first call of Next.

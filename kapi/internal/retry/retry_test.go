@@ -62,7 +62,7 @@ func TestPatienceOmitsTheSlowestAttempt(t *testing.T) {
 
 				for _, seconds := range test.attempts {
 					time.Sleep(seconds * time.Second)
-					b.Excuse(seconds * time.Second)
+					b.Excuse(seconds*time.Second, nil)
 					_, got = b.Next(0)
 				}
 
