@@ -229,21 +229,26 @@ func (e *editor) change(r revision) (next revision, isValid bool) {
 	return next, isValid
 }
 
-// fieldsIn returns the descriptions of the fields that have one of the versions.
-func fieldsIn(m *model.Message, versions model.Versions) []string {
-	var found []string
+// fieldsIn counts the fields that have one of the versions, by their description, which copies share.
+func fieldsIn(m *model.Message, versions model.Versions) map[string]int {
+	counts := map[string]int{}
 	for _, s := range m.LiveStructs() {
 		for _, f := range s.Fields {
 			if !f.Versions.Intersect(versions).Empty() {
-				found = append(found, f.About)
+				counts[f.About]++
 			}
 		}
 	}
-	return found
+	return counts
 }
 
-func containsAll(list, wanted []string) bool {
-	return !slices.ContainsFunc(wanted, func(w string) bool { return !slices.Contains(list, w) })
+func containsAll(counts, wanted map[string]int) bool {
+	for about, n := range wanted {
+		if counts[about] < n {
+			return false
+		}
+	}
+	return true
 }
 
 func (e *editor) randomEdit() editKind {
