@@ -167,6 +167,26 @@ func TestLateRestoreRefusesNoBatch(t *testing.T) {
 	})
 }
 
+// A batch gets its offset only in the shared log, which the node follows with a lag of more batches than the server remembers.
+func TestLateRestoreRefusesNoBatchWithoutAnOffset(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := new(storingServer)
+		kapi.Handle(&s.Server, func(_ *Header, _ *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+			OnlyResult(resp).BaseOffset = -1
+			return nil
+		})
+		c := NewPipeClient(t, &s.Server)
+		for sequence := range int32(7) {
+			c.Exchange(SequencedRequest(-1, sequence, 1), 9)
+		}
+
+		s.restore(0)
+		c.Post(sequencedFrame(7))
+
+		WantCodes(t, c.ProduceCodes(1), kerror.None)
+	})
+}
+
 // A leader passes each batch to Restore as it commits it, while its producer has more in flight.
 func TestRestoreAtCommitDelaysNoBatch(t *testing.T) {
 	const batches, pause, commitTime = 10, 10 * time.Millisecond, 25 * time.Millisecond
