@@ -11,6 +11,7 @@ import (
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi/internal/apis"
 	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -52,6 +53,33 @@ func TestLastVersion(t *testing.T) {
 				t.Errorf("for %v (-want +got):\n%s", keys, diff)
 			}
 		})
+	}
+}
+
+// A fork may rename a field, which changes no bytes.
+func TestRenamedTopicIDIsFound(t *testing.T) {
+	var renamed func(*kreflect.Struct) *kreflect.Struct
+	renamed = func(s *kreflect.Struct) *kreflect.Struct {
+		fork := new(kreflect.Struct)
+		for _, original := range s.Fields {
+			f := *original
+			if f.Name += "2"; f.Struct != nil {
+				f.Struct = renamed(f.Struct)
+			}
+			fork.Fields = append(fork.Fields, &f)
+		}
+		return fork
+	}
+
+	for key, want := range map[kafka.Key]int16{kafka.KeyOffsetCommit: 9, kafka.KeyOffsetFetch: 9, kafka.KeyTxnOffsetCommit: 5, kafka.KeyJoinGroup: math.MaxInt16} {
+		req, _ := kafka.NewRequest(key)
+		schema, err := kreflect.Of(req)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := lastWithoutTopicID(renamed(schema.Body)); got != want {
+			t.Errorf("%v has names up to version %d, want %d", key, got, want)
+		}
 	}
 }
 
