@@ -2,11 +2,14 @@ package layout
 
 import (
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"hash/crc32"
 	"strconv"
 
 	"github.com/kgen-go/kgen/internal/text/phrase"
+	"github.com/kgen-go/kgen/kwire"
+	"github.com/kgen-go/kgen/kwire/records"
 )
 
 // BatchStart is the first bytes of a record batch, or of a single message in
@@ -68,6 +71,15 @@ func (b BatchStart) IsTruncated() bool {
 	return len(b) < magicEnd || size > int64(len(b))
 }
 
+// HasCorruptLength reports whether b only seems truncated, because its length is wrong.
+func (b BatchStart) HasCorruptLength() bool {
+	if !b.IsTruncated() {
+		return false
+	}
+	_, _, err := records.ReadBatch(b, nil)
+	return errors.Is(err, kwire.ErrBadLength)
+}
+
 // DescribeTruncated returns a phrase such as "30 bytes of a batch of 70".
 func (b BatchStart) DescribeTruncated() string {
 	text := phrase.Count(len(b), "byte") + " of a batch"
@@ -87,7 +99,7 @@ func (b BatchStart) startFault(at int) *Fault {
 	case b.magic() < 0 || b.magic() > 2:
 		magic := strconv.Itoa(int(b.magic()))
 		return &Fault{Offset: at + magicEnd - 1, Want: "a magic of 0, 1 or 2", Have: magic, text: "unknown magic byte " + magic}
-	case size < magicEnd:
+	case size < magicEnd || b.HasCorruptLength():
 		return invalidFault(at+lengthStart, "batch length", size-lengthEnd)
 	}
 	return nil

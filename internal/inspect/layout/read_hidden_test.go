@@ -39,6 +39,7 @@ func batchCases(t *testing.T) map[string]batchCase {
 		"checksum in format 0":   corrupt(hextest.Bytes(t, fmt.Sprintf(message, "a7ec6804")), "checksum mismatch"),
 		"implausible attributes": corrupt(changed(21, 0xff), "checksum mismatch"),
 		"unknown magic":          corrupt(changed(16, 7), "unknown magic byte 7"),
+		"length beyond the end":  corrupt(changed(9, 1), "invalid batch length"),
 		"negative length":        corrupt(changed(8, 0xff), "invalid batch length"),
 		"truncated":              {batch: good[:len(good)-3], inRequest: "truncated batch: 66 bytes of a batch of 69"},
 		"truncated length":       {batch: good[:5], inRequest: "truncated batch: 5 bytes of a batch"},
