@@ -86,7 +86,12 @@ func TestRulesRefuseAMessageWithoutANeededField(t *testing.T) {
 		ErrorCode     kerror.Code
 		HighWatermark int64
 	}
+	type apiVersions[T any] struct {
+		kafka.ApiVersionsResponse
+		ApiKeys []T
+	}
 	req, resp := new(kafka.FetchRequest), new(kafka.FetchResponse)
+	versionsReq := new(kafka.ApiVersionsRequest)
 
 	for field, messages := range map[string][2]kwire.Message{
 		"MinBytes":      {&onlyInfo{req}, resp},
@@ -99,6 +104,10 @@ func TestRulesRefuseAMessageWithoutANeededField(t *testing.T) {
 		"HighWatermark": {req, new(response[struct{ ErrorCode kerror.Code }])},
 		"Records":       {req, new(response[withoutRecords])},
 		"TopicData":     {&onlyInfo{new(kafka.ProduceRequest)}, new(kafka.ProduceResponse)},
+		"ApiKeys":       {versionsReq, &onlyInfo{new(kafka.ApiVersionsResponse)}},
+		"ApiKey":        {versionsReq, new(apiVersions[struct{ MinVersion, MaxVersion int16 }])},
+		"MinVersion":    {versionsReq, new(apiVersions[struct{ ApiKey, MaxVersion int16 }])},
+		"MaxVersion":    {versionsReq, new(apiVersions[struct{ ApiKey, MinVersion int16 }])},
 	} {
 		t.Run(field, func(t *testing.T) {
 			defer func() {
