@@ -20,18 +20,22 @@ const minBackoff, maxBackoff = 50 * time.Millisecond, time.Second
 
 // A Backoff paces the retries of a request. Patience leaves out the slowest attempt, because
 // one attempt alone can outlast it: in a queue, in a rebalance or dialing a dead host. It also leaves out
-// the wait on a dead connection that the client has kept after a timeout, which says nothing about the cluster.
+// one wait on a dead connection that the client has kept after a timeout, which says nothing about the cluster.
+// More of those could make a call endless, because a broker that hangs can look the same.
 type Backoff struct {
 	firstFailure time.Time     // zero until the first Next; Excuse moves it
 	slowest      time.Duration // of the attempts that were passed to Excuse
 	delay        time.Duration // of the last Next, without jitter
+	wasSpared    bool          // Excuse has left out a wait on such a connection
 	brief        bool          // give up after briefPatience
 }
 
 // Excuse takes the duration and the error of each failed attempt, before Next is called for it.
 func (b *Backoff) Excuse(took time.Duration, err error) {
 	excused := took
-	if !errors.Is(err, fault.ErrSpared) {
+	if !b.wasSpared && errors.Is(err, fault.ErrSpared) {
+		b.wasSpared = true
+	} else {
 		excused = max(0, took-b.slowest)
 		b.slowest += excused
 	}
