@@ -22,7 +22,7 @@ func checkAPIVersions(resp kwire.Message) error {
 		return fmt.Errorf("%v lacks Kafka's field ApiKeys", body)
 	}
 	for _, name := range []string{"ApiKey", "MinVersion", "MaxVersion"} {
-		if byname.PathOf(list.Elem().Reflect(), name) == nil {
+		if field, exists := list.Elem().Reflect().FieldByName(name); !exists || !reflect.Zero(field.Type).CanInt() {
 			return fmt.Errorf("%v lacks Kafka's field %s", body, name)
 		}
 	}

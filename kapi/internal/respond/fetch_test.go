@@ -90,6 +90,10 @@ func TestRulesRefuseAMessageWithoutANeededField(t *testing.T) {
 		kafka.ApiVersionsResponse
 		ApiKeys []T
 	}
+	type unsignedVersion struct {
+		ApiKey, MinVersion int16
+		MaxVersion         uint16
+	}
 	req, resp := new(kafka.FetchRequest), new(kafka.FetchResponse)
 	versionsReq := new(kafka.ApiVersionsRequest)
 
@@ -107,7 +111,7 @@ func TestRulesRefuseAMessageWithoutANeededField(t *testing.T) {
 		"ApiKeys":       {versionsReq, &onlyInfo{new(kafka.ApiVersionsResponse)}},
 		"ApiKey":        {versionsReq, new(apiVersions[struct{ MinVersion, MaxVersion int16 }])},
 		"MinVersion":    {versionsReq, new(apiVersions[struct{ ApiKey, MaxVersion int16 }])},
-		"MaxVersion":    {versionsReq, new(apiVersions[struct{ ApiKey, MinVersion int16 }])},
+		"MaxVersion":    {versionsReq, new(apiVersions[unsignedVersion])},
 	} {
 		t.Run(field, func(t *testing.T) {
 			defer func() {
