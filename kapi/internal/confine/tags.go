@@ -36,87 +36,74 @@ func eachUnknownTags(m kwire.Message, f func(*kwire.Tags)) {
 		if err != nil { // names.Rename refuses such a message
 			return
 		}
-		l = tagLayouts.Add(m, findTags(byaddress.TypeOf(reflect.TypeOf(m).Elem()), schema.Body))
+		body := reflect.TypeOf(m).Elem()
+		l = &tagLayout{owner: byaddress.TypeOf(body)}
+		l.add(nil, body, schema.Body)
+		tagLayouts.Add(m, l)
 	}
 	l.visit(l.owner.Target(m), f)
 }
 
-// A tagLayout locates the unknown tagged fields in one type, at any depth. A partition of a Fetch response has
+// A tagLayout locates the unknown tagged fields in one type, at any depth. That of a Fetch request has
 //
-//	tags:  UnknownTags, DivergingEpoch.UnknownTags, CurrentLeader.UnknownTags, SnapshotId.UnknownTags
-//	lists: AbortedTransactions
+//	tags:  UnknownTags
+//	inner: ReplicaState, Topics, ForgottenTopicsData
 type tagLayout struct {
-	owner    *byaddress.Type
-	tags     []byaddress.Field[kwire.Tags]
-	lists    []tagList
-	pointers []tagPointer
+	owner *byaddress.Type
+	tags  []byaddress.Field[kwire.Tags]
+	inner []innerTags
 }
 
-type tagList struct {
-	*byaddress.List
-	elem *tagLayout
+// innerTags are those behind a list or a pointer.
+type innerTags struct {
+	via    *byaddress.Reference
+	layout *tagLayout
 }
 
-type tagPointer struct {
-	*byaddress.Pointer
-	target *tagLayout
-}
-
-// findTags returns the layout of a type that is or holds structs s.
-func findTags(t *byaddress.Type, s *kreflect.Struct) *tagLayout {
-	l := &tagLayout{owner: t}
-	l.addStructs(nil, t.Reflect(), s)
-	return l
-}
-
-// addStructs adds the value at a path without pointers, which has type t, and is or holds structs s.
-func (l *tagLayout) addStructs(path byname.Path, t reflect.Type, s *kreflect.Struct) {
-	switch t.Kind() {
-	case reflect.Slice:
-		list, _ := byaddress.FindList(l.owner, path...)
-		l.lists = append(l.lists, tagList{list, findTags(list.Elem(), s)})
-	case reflect.Pointer:
-		target, _ := l.addPointer(path)
-		target.addStructs(nil, t.Elem(), s)
-	case reflect.Struct:
-		l.addFields(path, t, s)
+// add adds the value of type t at a path, which is a struct s or refers to some.
+func (l *tagLayout) add(path byname.Path, t reflect.Type, s *kreflect.Struct) {
+	if inner := l.follow(path); inner != nil {
+		inner.add(nil, t.Elem(), s)
+		return
 	}
-}
+	if t.Kind() != reflect.Struct { // a struct that embeds a message has shadowed its field
+		return
+	}
 
-func (l *tagLayout) addFields(path byname.Path, t reflect.Type, s *kreflect.Struct) {
-	if field, exists := t.FieldByName("UnknownTags"); exists {
-		holder, rest := l.holderOf(slices.Concat(path, field.Index))
+	if goField, exists := t.FieldByName("UnknownTags"); exists {
+		holder, rest := l.holderOf(slices.Concat(path, goField.Index))
 		if tags, fits := byaddress.FindField[kwire.Tags](holder.owner, rest...); fits {
 			holder.tags = append(holder.tags, tags)
 		}
 	}
 	for _, f := range s.Fields {
-		if field, exists := t.FieldByName(f.GoName); exists && f.Struct != nil {
-			holder, rest := l.holderOf(slices.Concat(path, field.Index))
-			holder.addStructs(rest, field.Type, f.Struct)
+		if goField, exists := t.FieldByName(f.GoName); exists && f.Struct != nil {
+			holder, rest := l.holderOf(slices.Concat(path, goField.Index))
+			holder.add(rest, goField.Type, f.Struct)
 		}
 	}
 }
 
-// holderOf returns the layout of the struct that has the field at a path, and the path from there. That is l itself,
-// unless the path leads through a pointer, as in struct{ *FetchRequest }.
+// holderOf returns the layout that must get the field at a path, and the path from there. That is l, unless
+// the path leads through a pointer, as in struct{ *FetchRequest }. Then it adds a layout for the target.
 func (l *tagLayout) holderOf(path byname.Path) (holder *tagLayout, rest byname.Path) {
 	for end := 1; end < len(path); end++ {
-		if target, isPointer := l.addPointer(path[:end]); isPointer {
-			return target.holderOf(path[end:])
+		if inner := l.follow(path[:end]); inner != nil {
+			return inner.holderOf(path[end:])
 		}
 	}
 	return l, path
 }
 
-// addPointer adds the pointer at a path, if there is one, and returns the layout of its target, which is still empty.
-func (l *tagLayout) addPointer(path byname.Path) (target *tagLayout, isPointer bool) {
-	pointer, isPointer := byaddress.FindPointer(l.owner, path...)
-	if isPointer {
-		target = &tagLayout{owner: pointer.Elem()}
-		l.pointers = append(l.pointers, tagPointer{pointer, target})
+// follow adds and returns an empty layout for the targets of the list or pointer at a path. It returns nil for any other field.
+func (l *tagLayout) follow(path byname.Path) *tagLayout {
+	via, fits := byaddress.FindReference(l.owner, path...)
+	if !fits {
+		return nil
 	}
-	return target, isPointer
+	inner := &tagLayout{owner: via.Elem()}
+	l.inner = append(l.inner, innerTags{via, inner})
+	return inner
 }
 
 // visit calls f for the tags in rows that are not empty.
@@ -129,16 +116,7 @@ func (l *tagLayout) visit(rows byaddress.Rows, f func(*kwire.Tags)) {
 			}
 		}
 	}
-	for _, list := range l.lists {
-		for i := range rows.Len() {
-			if elems := list.In(rows.At(i)); elems.Len() > 0 {
-				list.elem.visit(elems, f)
-			}
-		}
-	}
-	for _, pointer := range l.pointers {
-		for i := range rows.Len() {
-			pointer.target.visit(pointer.In(rows.At(i)), f)
-		}
+	for _, inner := range l.inner {
+		inner.via.ForEach(rows, func(targets byaddress.Rows) { inner.layout.visit(targets, f) })
 	}
 }

@@ -120,3 +120,47 @@ func FuzzMemberData(f *testing.F) {
 		}
 	})
 }
+
+func TestRenameRemovesElementsFromItsCopy(t *testing.T) {
+	metadata := func(names ...string) *kafka.MetadataResponse {
+		m := new(kafka.MetadataResponse)
+		for _, name := range names {
+			m.Topics = append(m.Topics, kafka.MetadataResponseTopic{
+				Name:       kwire.NullString{Value: name, Valid: name != ""},
+				Partitions: make([]kafka.MetadataResponsePartition, len(strings.TrimPrefix(name, "red."))),
+			})
+		}
+		return m
+	}
+	type embedsValue struct {
+		Note string
+		kafka.MetadataResponse
+	}
+	type embedsPointer struct {
+		Note string
+		*kafka.MetadataResponse
+	}
+	given, want := []string{"blue.a", "red.bb", "", "blue.c", "red.d", "blue.e"}, []string{"bb", "", "d"}
+
+	for name, wrap := range map[string]func(*kafka.MetadataResponse) kwire.Message{
+		"plain":            func(m *kafka.MetadataResponse) kwire.Message { return m },
+		"embedded_value":   func(m *kafka.MetadataResponse) kwire.Message { return &embedsValue{"note", *m} },
+		"embedded_pointer": func(m *kafka.MetadataResponse) kwire.Message { return &embedsPointer{"note", m} },
+	} {
+		t.Run(name, func(t *testing.T) {
+			m, tags := wrap(metadata(given...)), cmp.AllowUnexported(kwire.Tags{})
+
+			got, err := Rename(m, new(kafka.MetadataRequest), 12, cutPrefix)
+
+			if err != nil {
+				t.Fatal(err)
+			}
+			if diff := cmp.Diff(wrap(metadata(want...)), got, tags); diff != "" {
+				t.Errorf("the copy (-want +got):\n%s", diff)
+			}
+			if diff := cmp.Diff(wrap(metadata(given...)), m, tags); diff != "" {
+				t.Errorf("the input (-before +after):\n%s", diff)
+			}
+		})
+	}
+}
