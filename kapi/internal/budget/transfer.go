@@ -2,7 +2,7 @@ package budget
 
 import (
 	"fmt"
-	"io"
+	"net"
 	"sync/atomic"
 	"time"
 
@@ -27,15 +27,16 @@ type Transfer struct {
 
 // Supervise returns a writer that passes its data to t.Move. If the client is too slow for those who
 // wait for the shares in a, it loses its connection before they lose theirs.
-func (a *Account) Supervise(t Transfer) io.Writer {
-	s := &supervisor{Transfer: t, budget: a.budget, held: a.held}
+func (a *Account) Supervise(t Transfer) *Supervisor {
+	s := &Supervisor{Transfer: t, budget: a.budget, held: a.held}
 	if t.Limit > 0 {
 		s.giveUpAt = t.Timer.Now().Add(t.Limit)
 	}
 	return s
 }
 
-type supervisor struct {
+// A Supervisor times one transfer.
+type Supervisor struct {
 	Transfer
 	budget    *Budget
 	held      shares
@@ -44,7 +45,7 @@ type supervisor struct {
 	isEvicted atomic.Bool
 }
 
-func (s *supervisor) Write(data []byte) (done int, err error) {
+func (s *Supervisor) Write(data []byte) (done int, err error) {
 	for done < len(data) && err == nil {
 		if s.left == 0 {
 			s.restartTimer()
@@ -53,13 +54,35 @@ func (s *supervisor) Write(data []byte) (done int, err error) {
 		n, err = s.Move(data[done:min(len(data), done+s.left)])
 		done, s.left = done+n, s.left-n
 	}
-	if err != nil && s.isEvicted.Load() {
-		err = errHolderStalled
-	}
-	return done, err
+	return done, s.explain(err)
 }
 
-func (s *supervisor) restartTimer() {
+// WriteParts makes the whole transfer with move in place of Move, for a socket that takes many parts at once. It consumes parts.
+func (s *Supervisor) WriteParts(parts net.Buffers, move func(net.Buffers) error) (err error) {
+	var step net.Buffers
+	for len(parts) > 0 && err == nil {
+		step = step[:0]
+		for s.restartTimer(); s.left > 0 && len(parts) > 0; {
+			n := min(s.left, len(parts[0]))
+			step, s.left = append(step, parts[0][:n]), s.left-n
+			if parts[0] = parts[0][n:]; len(parts[0]) == 0 {
+				parts = parts[1:]
+			}
+		}
+		err = move(step)
+	}
+	return s.explain(err)
+}
+
+// explain returns the reason for the result of a move.
+func (s *Supervisor) explain(err error) error {
+	if err != nil && s.isEvicted.Load() {
+		return errHolderStalled
+	}
+	return err
+}
+
+func (s *Supervisor) restartTimer() {
 	s.left = LargeFrame
 	shortages := s.budget.responses.shortages.Load()
 	s.Timer.StartUnless(holderPatience, func() (isExcused bool) {
@@ -72,7 +95,7 @@ func (s *supervisor) restartTimer() {
 }
 
 // keepsOthersWaiting reports whether a pool has a line that the call holds up.
-func (s *supervisor) keepsOthersWaiting() bool {
+func (s *Supervisor) keepsOthersWaiting() bool {
 	holdsFrames, holdsDecoded := s.held.frame > 0 || s.Overlaps, s.held.decoded > 0 || s.Overlaps
 	return holdsFrames && s.budget.frames.hasLine() || holdsDecoded && s.budget.decoded.hasLine()
 }

@@ -158,10 +158,23 @@ func (f Frame) Send(conn io.Writer) error {
 	if _, hasWritev := conn.(*net.TCPConn); !hasWritev { // it would write each small part separately
 		return writeBuffered(conn, f.parts)
 	}
+	return writev(conn, f.parts)
+}
 
+// SendSupervised is like Send for a call that holds a share. s must write to conn.
+func (f Frame) SendSupervised(conn io.Writer, s *budget.Supervisor) error {
+	if _, hasWritev := conn.(*net.TCPConn); !hasWritev || f.parts == nil {
+		return f.Send(s)
+	}
+
+	defer releaseVector(f.vector)
+	return s.WriteParts(f.parts, func(step net.Buffers) error { return writev(conn, step) })
+}
+
+func writev(conn io.Writer, parts net.Buffers) error {
 	// Package net keeps its list of the parts until conn closes, which takes at most 24 KiB.
-	for parts := range slices.Chunk(f.parts, maxParts) {
-		if _, err := parts.WriteTo(conn); err != nil {
+	for chunk := range slices.Chunk(parts, maxParts) {
+		if _, err := chunk.WriteTo(conn); err != nil {
 			return err
 		}
 	}
