@@ -34,10 +34,11 @@ func failHiddenTopics(resp, req kwire.Message, denied []string) {
 		byname.SetInt(topic.FieldByName("ErrorCode"), int64(code))
 	}
 
-	unanswered := map[kwire.UUID]bool{}
-	idOf := func(topic reflect.Value) kwire.UUID { return byname.UUID(topic.FieldByName("TopicId")) }
-	byname.ForEach(byname.Body(req), "Topics", func(topic reflect.Value) { unanswered[idOf(topic)] = true })
-	if delete(unanswered, kwire.UUID{}); len(unanswered) > 0 {
+	if HasTopicIDs(req) {
+		unanswered := map[kwire.UUID]bool{}
+		idOf := func(topic reflect.Value) kwire.UUID { return byname.UUID(topic.FieldByName("TopicId")) }
+		byname.ForEach(byname.Body(req), "Topics", func(topic reflect.Value) { unanswered[idOf(topic)] = true })
+		delete(unanswered, kwire.UUID{})
 		byname.ForEach(byname.Body(resp), "Topics", func(topic reflect.Value) { delete(unanswered, idOf(topic)) })
 		byname.ForEach(byname.Body(req), "Topics", func(topic reflect.Value) {
 			if unanswered[idOf(topic)] {

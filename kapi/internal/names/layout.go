@@ -70,11 +70,12 @@ func findPlaces(t reflect.Type, s *kreflect.Struct, hasKeys bool) (places []plac
 		}
 
 		p := place{Field: f, path: goField.Index}
-		if suffix, isResource := strings.CutPrefix(f.GoName, "ResourceName"); f.Struct != nil {
+		switch suffix, isResource := strings.CutPrefix(f.GoName, "ResourceName"); {
+		case f.Struct != nil:
 			p.inner = findPlaces(goField.Type, f.Struct, hasKeys)
-		} else if isResource {
+		case isResource:
 			p.resourceType = byname.PathOf(t, "ResourceType"+suffix)
-		} else {
+		default:
 			p.isKey, p.kind = isCoordinatorKey(f), markedKind(f)
 		}
 		places = append(places, p)
