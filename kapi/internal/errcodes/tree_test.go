@@ -78,3 +78,22 @@ func TestOnlyEmptyMessagesOfFailuresAreVisited(t *testing.T) {
 		})
 	}
 }
+
+// Version 3 has neither the list of transactions nor the codes in it.
+func TestOmittedCodeIsFoundInAnyResult(t *testing.T) {
+	for position := range 8 {
+		resp := &kafka.AddPartitionsToTxnResponse{ResultsByTransaction: make([]kafka.AddPartitionsToTxnResponseResult, 2)}
+		for i := range resp.ResultsByTransaction {
+			for range 2 {
+				topic := kwire.Add(&resp.ResultsByTransaction[i].TopicResults)
+				topic.ResultsByPartition = make([]kafka.AddPartitionsToTxnResponsePartitionResult, 2)
+			}
+		}
+		topic := &resp.ResultsByTransaction[position/4].TopicResults[position/2%2]
+		topic.ResultsByPartition[position%2].PartitionErrorCode = kerror.NotController
+
+		if got := TreeOf(resp).OmittedCode(resp, 3); got != kerror.NotController {
+			t.Errorf("partition %d: the omitted code is %v, want %v", position, got, kerror.NotController)
+		}
+	}
+}
