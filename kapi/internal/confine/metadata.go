@@ -28,6 +28,9 @@ func failHiddenTopics(resp, req kwire.Message, denied []string) {
 		topics.SetZero() // version 0 cannot ask for no topics, and has got all
 	}
 	fail := func(key string, value any, code kerror.Code) {
+		if topics.Len() == 0 {
+			topics.SetZero() // a handler may share the array of an empty list
+		}
 		topic := byname.Push(topics, byname.NewElement(topics))
 		topic.FieldByName("Name").SetZero() // null
 		byname.Assign(topic.FieldByName(key), reflect.ValueOf(value))

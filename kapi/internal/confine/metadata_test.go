@@ -41,3 +41,15 @@ func TestMetadataSendsNoEmptyNameThatAllowHasNotSeen(t *testing.T) {
 		})
 	}
 }
+
+func TestFailuresInMetadataLeaveTheArrayOfAnEmptyListAlone(t *testing.T) {
+	call, shared := newCall(Scope{Allow: allButSecret}, kafka.KeyMetadata, 12), []kafka.MetadataResponseTopic{{Name: kwire.StringOf("kept")}}
+	req := &kafka.MetadataRequest{Topics: []kafka.MetadataRequestTopic{{Name: kwire.StringOf("a")}, {Name: kwire.StringOf("secret")}}}
+
+	call.ToBroker(new(kafka.RequestHeader), req)
+	resp, err := call.ToClient(&kafka.MetadataResponse{Topics: shared[:0]})
+
+	if err != nil || len(resp.(*kafka.MetadataResponse).Topics) != 1 || shared[0].Name.Value != "kept" {
+		t.Errorf("got %v and %v, and the handler's array has %v", resp, err, shared)
+	}
+}
