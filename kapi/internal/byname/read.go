@@ -1,7 +1,6 @@
 package byname
 
 import (
-	"iter"
 	"reflect"
 	"strings"
 
@@ -90,18 +89,6 @@ func Every(v reflect.Value, path string, f func(elem reflect.Value) bool) bool {
 	all := true
 	ForEach(v, path, func(elem reflect.Value) { all = all && f(elem) })
 	return all
-}
-
-// ExportedFields iterates over the names and values of the exported fields of a struct.
-// A template override can add unexported ones, which package reflect cannot set.
-func ExportedFields(v reflect.Value) iter.Seq2[string, reflect.Value] {
-	return func(yield func(string, reflect.Value) bool) {
-		for i := range v.NumField() {
-			if f := v.Type().Field(i); f.IsExported() && !yield(f.Name, v.Field(i)) {
-				return
-			}
-		}
-	}
 }
 
 var nullStringType = reflect.TypeFor[kwire.NullString]()

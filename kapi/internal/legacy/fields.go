@@ -22,10 +22,10 @@ func unwrapResult(m, list reflect.Value) bool {
 }
 
 func unwrapExcept(m, list reflect.Value, kept ...string) bool {
-	// Unlike byname.CopyFields, find the fields of m by name, because m may embed the message.
-	for name, value := range byname.ExportedFields(list.Index(0)) {
-		if old := m.FieldByName(name); old.IsValid() && !slices.Contains(kept, name) {
-			byname.Assign(old, value)
+	elem := list.Index(0)
+	for _, f := range byname.Matches(elem.Type(), m.Type()) {
+		if !slices.Contains(kept, f.Name) {
+			byname.Assign(m.FieldByIndex(f.Other), elem.FieldByIndex(f.Own))
 		}
 	}
 	return list.Len() == 1
@@ -34,14 +34,13 @@ func unwrapExcept(m, list reflect.Value, kept ...string) bool {
 // wrapElement moves fields of m to the only element of a new list.
 func wrapElement(m, list reflect.Value) {
 	elem := byname.NewElement(list)
-	byname.CopyFields(elem, m)
-	list.Set(byname.ListOf(list, elem))
-
-	for name := range byname.ExportedFields(elem) {
-		if old := m.FieldByName(name); old.IsValid() && name != "UnknownTags" {
+	for _, f := range byname.Matches(elem.Type(), m.Type()) {
+		if old := m.FieldByIndex(f.Other); f.Name != "UnknownTags" {
+			byname.Assign(elem.FieldByIndex(f.Own), old)
 			old.SetZero()
 		}
 	}
+	list.Set(byname.ListOf(list, elem))
 }
 
 func wrapGroup(m, groups reflect.Value) {
