@@ -44,7 +44,7 @@ func TestAssignMatchesFieldsByName(t *testing.T) {
 				{Name: "c", Dropped: true},
 			},
 			[]topic{
-				{Name: "a", Rack: kwire.StringOf(""), Same: []sameFields{}, Reordered: []otherOrder{}},
+				{Name: "a", Rack: kwire.StringOf(""), Same: []sameFields{}, Reordered: []otherOrder{}, private: 0},
 				{
 					Name:      "b",
 					Rack:      kwire.StringOf("r"),
