@@ -20,22 +20,18 @@ type Address struct {
 	Port *int32
 
 	broker reflect.Value // the struct that has them
+	node   reflect.Value
 }
 
 // Node returns the broker's ID.
-func (a Address) Node() int32 {
-	if id := a.broker.FieldByName("BrokerId"); id.IsValid() { // in DescribeCluster
-		return int32(byname.Int(id))
-	}
-	return int32(byname.Int(a.broker.FieldByName("NodeId")))
-}
+func (a Address) Node() int32 { return int32(byname.Int(a.node)) }
 
 // In iterates over the addresses in a response; see kapi.Addresses.
 func In(resp kwire.Message) iter.Seq[Address] {
 	return func(yield func(Address) bool) {
 		if v := reflect.ValueOf(resp); !v.IsNil() {
 			for _, path := range pathsOf(resp) {
-				if !path.visit(v.Elem(), yield) {
+				if !path.visit(v.Elem(), newColumns(), yield) {
 					return
 				}
 			}
@@ -77,18 +73,34 @@ func isOffline(broker reflect.Value) bool { return byname.Int(broker.FieldByName
 // An addressPath leads from a message to a struct with the address of a broker.
 type addressPath []*kreflect.Field
 
+// columns read the structs at the end of one path.
+type columns struct{ host, port, nodeID, brokerID byname.Column }
+
+func newColumns() *columns {
+	return &columns{
+		host:     byname.Column{Name: "Host"},
+		port:     byname.Column{Name: "Port"},
+		nodeID:   byname.Column{Name: "NodeId"},
+		brokerID: byname.Column{Name: "BrokerId"}, // in DescribeCluster
+	}
+}
+
 // visit calls yield for each address at the end of the path from v. It returns false to stop the iteration.
-func (path addressPath) visit(v reflect.Value, yield func(Address) bool) bool {
+func (path addressPath) visit(v reflect.Value, c *columns, yield func(Address) bool) bool {
 	if len(path) == 0 {
-		host, port := byname.FieldPointer[string](v, "Host"), byname.FieldPointer[int32](v, "Port")
-		return *host == "" || *port <= 0 || yield(Address{host, port, v})
+		host, port := c.host.Of(v).Addr().Interface().(*string), c.port.Of(v).Addr().Interface().(*int32)
+		node := c.nodeID.Of(v)
+		if !node.IsValid() {
+			node = c.brokerID.Of(v)
+		}
+		return *host == "" || *port <= 0 || yield(Address{host, port, v, node})
 	}
 
 	v = v.FieldByName(path[0].GoName)
 	switch v.Kind() {
 	case reflect.Slice:
 		for i := range v.Len() {
-			if !path[1:].visit(v.Index(i), yield) {
+			if !path[1:].visit(v.Index(i), c, yield) {
 				return false
 			}
 		}
@@ -99,7 +111,7 @@ func (path addressPath) visit(v reflect.Value, yield func(Address) bool) bool {
 		}
 		v = v.Elem()
 	}
-	return path[1:].visit(v, yield)
+	return path[1:].visit(v, c, yield)
 }
 
 var pathCache byaddress.Cache[[]addressPath]
