@@ -91,10 +91,13 @@ func leadsToNames(f *kreflect.Field, hasKeys bool) bool {
 	return f.Kind == kreflect.String && isName
 }
 
+// Kinds are the kinds of name that this package finds.
+var Kinds = [...]kreflect.Entity{kreflect.TopicName, kreflect.GroupID, kreflect.TransactionalID}
+
 // markedKind returns the kind of name that a field always holds, or "".
 func markedKind(f *kreflect.Field) kreflect.Entity {
 	switch {
-	case f.Entity == kreflect.TopicName || f.Entity == kreflect.GroupID || f.Entity == kreflect.TransactionalID:
+	case slices.Contains(Kinds[:], f.Entity):
 		return f.Entity
 	case f.Name == "GroupId": // the requests for the state of share groups lack the mark
 		return kreflect.GroupID
