@@ -13,10 +13,4 @@ BEGIN { printf "%-12s %8s %10s\n", "step", "elapsed", "CPU" }
 	totalCPU += $3 + $4
 }
 
-$1 == "build" { buildCPU = $3 + $4 }
-
-END {
-	row("total", totalElapsed, totalCPU)
-	if (buildCPU > 0)
-		printf "The total is %.1f times the CPU time of build.\n", totalCPU / buildCPU
-}
+END { row("total", totalElapsed, totalCPU) }
