@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/cmd/internal/clitest"
+	"github.com/kgen-go/kgen/internal/gotool/gomod"
 )
 
 // writeSchema adds the schema of a data message with the given fields to dir.
@@ -63,7 +64,7 @@ func runQuietly(t *testing.T, dir string, env []string, name string, args ...str
 func determinismModule(t *testing.T) (dir string, schemas []string) {
 	t.Helper()
 	dir = t.TempDir()
-	writeFile(t, filepath.Join(dir, "go.mod"), "module example.com/downstream\n\ngo 1.27.0\n")
+	writeFile(t, filepath.Join(dir, "go.mod"), "module example.com/downstream\n\ngo "+gomod.MinGo+"\n")
 	writeFile(t, filepath.Join(dir, "out", "doc.go"),
 		"// Package out is for the test.\npackage out\n\n//go:generate kgen -schemas ../schemas\n")
 

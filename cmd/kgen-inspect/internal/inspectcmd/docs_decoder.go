@@ -82,6 +82,6 @@ func selectModule(build *exec.Cmd, temp string, findOrigin func() (gomod.Origin,
 		return nil
 	}
 	build.Dir = temp
-	text := "module decoder\n\ngo 1.27.0\n\n" + origin.Directives()
+	text := "module decoder\n\ngo " + gomod.MinGo + "\n\n" + origin.Directives()
 	return os.WriteFile(filepath.Join(temp, "go.mod"), []byte(text), 0o644)
 }

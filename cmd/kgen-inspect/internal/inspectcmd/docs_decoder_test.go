@@ -53,7 +53,7 @@ func TestDecoderBuildsWhereGitCannotReadTheCheckout(t *testing.T) {
 	checkout := t.TempDir()
 	err := os.CopyFS(checkout, fstest.MapFS{
 		".git":                     {Mode: fs.ModeDir},
-		"go.mod":                   {Data: []byte("module github.com/kgen-go/kgen\n\ngo 1.27.0\n")},
+		"go.mod":                   {Data: []byte("module github.com/kgen-go/kgen\n\ngo " + gomod.MinGo + "\n")},
 		"cmd/kgen-decoder/main.go": {Data: []byte("package main\n\nfunc main() {}\n")},
 	})
 	if err != nil {
@@ -83,12 +83,12 @@ func TestDecoderBuildsWhereGitCannotReadTheCheckout(t *testing.T) {
 
 // With -mod=mod, the go command would add a requirement for the replaced module.
 func TestSearchForDecoderKeepsGoMod(t *testing.T) {
-	const goMod = "module m\n\ngo 1.27.0\n\nreplace github.com/kgen-go/kgen => ./kgen\n"
+	const goMod = "module m\n\ngo " + gomod.MinGo + "\n\nreplace github.com/kgen-go/kgen => ./kgen\n"
 	build := decoderBuild(t, "GOFLAGS=-mod=mod", "GOWORK=off")
 	t.Chdir(t.TempDir())
 	for name, text := range map[string]string{
 		"go.mod":                        goMod,
-		"kgen/go.mod":                   "module github.com/kgen-go/kgen\n\ngo 1.27.0\n",
+		"kgen/go.mod":                   "module github.com/kgen-go/kgen\n\ngo " + gomod.MinGo + "\n",
 		"kgen/cmd/kgen-decoder/main.go": "package main\n",
 	} {
 		if err := errors.Join(os.MkdirAll(filepath.Dir(name), 0o755), os.WriteFile(name, []byte(text), 0o644)); err != nil {

@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"testing"
 	"testing/fstest"
+
+	"github.com/kgen-go/kgen/internal/gotool/gomod"
 )
 
 func TestHintsUseTheToolOfAWorkspace(t *testing.T) {
@@ -37,8 +39,8 @@ func TestHintsUseTheToolOfAWorkspace(t *testing.T) {
 			const pinned = "module example.com/pinned\n\ntool github.com/kgen-go/kgen/cmd/kgen\n"
 			root := t.TempDir()
 			err := os.CopyFS(root, fstest.MapFS{
-				"go.work":                          {Data: []byte("go 1.27.0\n\n" + tt.uses)},
-				"docs/other.work":                  {Data: []byte("go 1.27.0\n\n" + tt.uses)},
+				"go.work":                          {Data: []byte("go " + gomod.MinGo + "\n\n" + tt.uses)},
+				"docs/other.work":                  {Data: []byte("go " + gomod.MinGo + "\n\n" + tt.uses)},
 				"pinned/go.mod":                    {Data: []byte(pinned)},
 				"my pinned/go.mod":                 {Data: []byte(pinned)},
 				"plain/go.mod":                     {Data: []byte("module example.com/plain\n")},
