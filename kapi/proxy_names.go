@@ -3,9 +3,8 @@ package kapi
 import (
 	"iter"
 
-	"github.com/kgen-go/kgen/kapi/internal/lazy"
-	"github.com/kgen-go/kgen/kapi/internal/members"
-	"github.com/kgen-go/kgen/kapi/internal/names"
+	"github.com/kgen-go/kgen/kapi/internal/gateway/names"
+	"github.com/kgen-go/kgen/kapi/internal/shared/lazy"
 	"github.com/kgen-go/kgen/kframe"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
@@ -51,5 +50,5 @@ func selectTopicNames() *kframe.Selection[string] {
 		kframe.Must(kframe.Entity[string](kreflect.TopicName)),
 		kframe.Must(kframe.Entity[string](kreflect.TopicResource)),
 	)
-	return members.Select(marked.Where(func(name *string) bool { return *name != "*" }))
+	return names.SelectInMembers(marked.Where(func(name *string) bool { return *name != "*" }))
 }

@@ -41,7 +41,7 @@ func (t handlerTable) all() iter.Seq2[kafka.Key, *handler] {
 	}
 }
 
-// Handler implements offer.Handlers.
+// Handler implements policy.Handlers.
 func (t *handlerTable) Handler(key kafka.Key) (req kwire.Message, isHandled bool) {
 	h := t.of(key)
 	return h.req, h.serve != nil

@@ -12,11 +12,11 @@ import (
 	"net"
 	"time"
 
-	"github.com/kgen-go/kgen/kapi/internal/auth"
-	"github.com/kgen-go/kgen/kapi/internal/budget"
-	"github.com/kgen-go/kgen/kapi/internal/fault"
-	"github.com/kgen-go/kgen/kapi/internal/framepool"
-	"github.com/kgen-go/kgen/kapi/internal/stall"
+	"github.com/kgen-go/kgen/kapi/internal/server/budget"
+	"github.com/kgen-go/kgen/kapi/internal/server/frames"
+	"github.com/kgen-go/kgen/kapi/internal/server/stall"
+	"github.com/kgen-go/kgen/kapi/internal/shared/auth"
+	"github.com/kgen-go/kgen/kapi/internal/shared/fault"
 	"github.com/kgen-go/kgen/kwire"
 )
 
@@ -136,7 +136,7 @@ func (call *serverCall) readLargeFrame(size int) ([]byte, error) {
 	}
 	c.state.RestartIdleTimeout(time.Now())
 
-	frame := framepool.Make(size)
+	frame := frames.Make(size)
 	_, err = call.account.Supervise(c.state.Reading(c.reader)).Write(frame[copy(frame, start):])
 	return frame, err
 }

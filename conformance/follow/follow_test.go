@@ -190,7 +190,7 @@ func TestTasksForAPIs(t *testing.T) {
 
 	release(t, changed)
 	_, list := run(t)
-	want := "\n### APIs for `kapi/internal/apis/table.go`\n\n" +
+	want := "\n### APIs for `kapi/internal/shared/apis/table.go`\n\n" +
 		"- [ ] `Extra`: add a row; unless Kafka's admin client sends it, also add it to `conformance/routes/testdata/senders.txt`\n" +
 		"- [ ] `Heartbeat`: check that its row suits versions 0-99, and still suits the released ones\n" +
 		"\n### For `CHANGELOG.md`: what breaks if users select the new set\n\n" +

@@ -30,7 +30,7 @@ func todo(version string, sections []section, tables []string) []byte {
 		s.changed(&b)
 		s.removed(&b)
 		boxes(&b, "### Errors from kgen's rules", s.refused)
-		boxes(&b, "### APIs for `kapi/internal/apis/table.go`", s.apiTasks())
+		boxes(&b, "### APIs for `kapi/internal/shared/apis/table.go`", s.apiTasks())
 		boxes(&b, "### For `CHANGELOG.md`: what breaks if users select the new set", s.breaking())
 	}
 

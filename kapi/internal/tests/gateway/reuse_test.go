@@ -16,7 +16,7 @@ import (
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/poison"
 	"github.com/kgen-go/kgen/kapi"
-	"github.com/kgen-go/kgen/kapi/internal/race"
+	"github.com/kgen-go/kgen/kapi/internal/server/frames"
 	. "github.com/kgen-go/kgen/kapi/internal/tests/kapitest"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
@@ -242,7 +242,7 @@ func TestUnreadResponseKeepsItsBufferAndPaysForIt(t *testing.T) {
 		"copied": {size: 4 << 20, charge: 4<<20 - free, isCopied: true},
 	} {
 		RunInBubble(t, name, func(t *testing.T) {
-			if race.Enabled && name == "large" {
+			if frames.IsRaceBuild && name == "large" {
 				t.Skip("under the race detector, each response is copied")
 			}
 			var maxBytes int32

@@ -14,7 +14,7 @@ import (
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/testing/alloc"
 	"github.com/kgen-go/kgen/kapi"
-	"github.com/kgen-go/kgen/kapi/internal/race"
+	"github.com/kgen-go/kgen/kapi/internal/server/frames"
 	. "github.com/kgen-go/kgen/kapi/internal/tests/kapitest"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -97,7 +97,7 @@ func TestSentRecordsAreNotAllocated(t *testing.T) {
 
 // A gateway cannot tell a handler's records from those that it has read from a broker.
 func TestUnsentRecordsOfAHandlerCountOnlyInAGateway(t *testing.T) {
-	if race.Enabled {
+	if frames.IsRaceBuild {
 		t.Skip("needs a build without the race detector, under which the server copies all records")
 	}
 	unreachable := func(context.Context, string) (net.Conn, error) { return nil, errors.New("connection refused") }

@@ -1,2 +1,0 @@
-// Package race tells whether the race detector is on. It imports nothing.
-package race

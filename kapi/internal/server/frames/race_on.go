@@ -1,0 +1,6 @@
+//go:build race
+
+package frames
+
+// IsRaceBuild reports whether the program runs under the race detector.
+const IsRaceBuild = true

@@ -1,0 +1,301 @@
+package apis
+
+import (
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi/internal/shared/itemlist"
+)
+
+// table describes every Kafka API. The tests in conformance/routes and
+// conformance/clients check it against Kafka's own clients and brokers.
+//
+// The table names fields instead of message types, so it works for any generated
+// package and links no messages.
+var table = [...]*API{
+	kafka.KeyProduce: {
+		Target:       PartitionLeader,
+		Lane:         ProduceLane,
+		Quota:        ProduceQuota,
+		ThrottleFrom: 6,
+		LastTxnV1:    11,
+	},
+	kafka.KeyFetch: {
+		Target:       PartitionLeader,
+		ReadOnly:     true,
+		ThrottleFrom: 8,
+		Lane:         FetchLane,
+		Quota:        FetchQuota,
+		Wait:         fetchWait,
+	},
+	kafka.KeyListOffsets: {
+		Target:       PartitionLeader,
+		ReadOnly:     true,
+		ThrottleFrom: 3,
+		Items:        itemlist.ByPartition("Name", "Partitions.PartitionIndex", "Partitions.PartitionIndex"),
+		Reads:        fieldsFrom(0, "Topics.Partitions.Timestamp"),
+	},
+	kafka.KeyOffsetForLeaderEpoch: {
+		Target:   PartitionLeader,
+		ReadOnly: true,
+		Items:    itemlist.ByPartition("Topic", "Partitions.Partition", "Partitions.Partition"),
+	},
+	kafka.KeyDeleteRecords: {
+		Target:       PartitionLeader,
+		Repeatable:   always,
+		ThrottleFrom: 1,
+		Items:        itemlist.ByPartition("Name", "Partitions.PartitionIndex", "Partitions.PartitionIndex"),
+		Reads:        fieldsFrom(0, "Topics.Partitions.Offset"),
+	},
+	kafka.KeyDescribeProducers: {
+		Target:   PartitionLeader,
+		ReadOnly: true,
+		Items:    itemlist.ByPartition("Name", "PartitionIndexes", "Partitions.PartitionIndex"),
+	},
+	kafka.KeyShareFetch: {
+		Target: PartitionLeader,
+		Lane:   FetchLane,
+		Quota:  FetchQuota,
+		Wait:   fetchWait,
+	},
+	kafka.KeyShareAcknowledge: {Target: PartitionLeader},
+	kafka.KeyFetchSnapshot:    {Target: PartitionLeader, ReadOnly: true},
+	kafka.KeyWriteTxnMarkers:  {Target: PartitionLeader},
+
+	kafka.KeyOffsetCommit: {Target: GroupCoordinator, Repeatable: always, ThrottleFrom: 4, FillNames: true},
+	kafka.KeyOffsetFetch: {
+		Target:       GroupCoordinator,
+		ReadOnly:     true,
+		ThrottleFrom: 4,
+		FillNames:    true,
+		Items:        itemlist.ByName("Groups.GroupId", "Groups.GroupId"),
+		Reads:        fieldsFrom(8, "Groups.Topics"),
+	},
+	kafka.KeyOffsetDelete: {Target: GroupCoordinator, Repeatable: always},
+	kafka.KeyJoinGroup: {
+		Target:       GroupCoordinator,
+		Repeatable:   always,
+		ThrottleFrom: 3,
+		Lane:         RebalanceLane,
+		Wait:         joinGroupWait,
+	},
+	kafka.KeySyncGroup:  {Target: GroupCoordinator, Repeatable: always, ThrottleFrom: 2, Lane: RebalanceLane},
+	kafka.KeyHeartbeat:  {Target: GroupCoordinator, Repeatable: always, ThrottleFrom: 2},
+	kafka.KeyLeaveGroup: {Target: GroupCoordinator, ThrottleFrom: 2},
+	kafka.KeyDescribeGroups: {
+		Target:       GroupCoordinator,
+		ReadOnly:     true,
+		ThrottleFrom: 2,
+		Items:        itemlist.ByName("Groups", "Groups.GroupId"),
+	},
+	kafka.KeyDeleteGroups: {
+		Target:       GroupCoordinator,
+		ThrottleFrom: 1,
+		Items:        itemlist.ByName("GroupsNames", "Results.GroupId"),
+	},
+	kafka.KeyTxnOffsetCommit: {
+		Target:       GroupCoordinator,
+		Repeatable:   always,
+		ThrottleFrom: 1,
+		LastTxnV1:    4,
+		FillNames:    true,
+	},
+	kafka.KeyConsumerGroupHeartbeat: {Target: GroupCoordinator, Repeatable: always},
+	kafka.KeyConsumerGroupDescribe: {
+		Target:   GroupCoordinator,
+		ReadOnly: true,
+		Items:    itemlist.ByName("GroupIds", "Groups.GroupId"),
+	},
+	kafka.KeyShareGroupHeartbeat: {Target: GroupCoordinator, Repeatable: always},
+	kafka.KeyShareGroupDescribe: {
+		Target:   GroupCoordinator,
+		ReadOnly: true,
+		Items:    itemlist.ByName("GroupIds", "Groups.GroupId"),
+	},
+	kafka.KeyStreamsGroupHeartbeat: {Target: GroupCoordinator, Repeatable: always},
+	kafka.KeyStreamsGroupDescribe: {
+		Target:   GroupCoordinator,
+		ReadOnly: true,
+		Items:    itemlist.ByName("GroupIds", "Groups.GroupId"),
+	},
+	kafka.KeyDescribeShareGroupOffsets: {
+		Target:   GroupCoordinator,
+		ReadOnly: true,
+		Items:    itemlist.ByName("Groups.GroupId", "Groups.GroupId"),
+	},
+	kafka.KeyAlterShareGroupOffsets:                {Target: GroupCoordinator, Repeatable: always},
+	kafka.KeyDeleteShareGroupOffsets:               {Target: GroupCoordinator},
+	kafka.KeyStreamsGroupTopologyDescriptionUpdate: {Target: GroupCoordinator},
+
+	kafka.KeyInitProducerId: {
+		Target:       TransactionCoordinator,
+		Repeatable:   always,
+		ThrottleFrom: 1,
+		Reads:        fieldsFrom(0, "TransactionalId"),
+	},
+	kafka.KeyAddPartitionsToTxn: {
+		Target:       TransactionCoordinator,
+		Repeatable:   always,
+		ThrottleFrom: 1,
+		Reads:        fieldsFrom(4, "Transactions.TransactionalId"),
+	},
+	kafka.KeyAddOffsetsToTxn: {
+		Target:       TransactionCoordinator,
+		Repeatable:   always,
+		ThrottleFrom: 1,
+		Reads:        fieldsFrom(0, "TransactionalId"),
+	},
+	kafka.KeyEndTxn: {
+		Target:       TransactionCoordinator,
+		Repeatable:   always,
+		ThrottleFrom: 1,
+		LastTxnV1:    4,
+		Reads:        fieldsFrom(0, "TransactionalId"),
+	},
+	kafka.KeyDescribeTransactions: {
+		Target:   TransactionCoordinator,
+		ReadOnly: true,
+		Items:    itemlist.ByName("TransactionalIds", "TransactionStates.TransactionalId"),
+	},
+
+	kafka.KeyInitializeShareGroupState:  {Target: ShareCoordinator},
+	kafka.KeyReadShareGroupState:        {Target: ShareCoordinator, ReadOnly: true},
+	kafka.KeyReadShareGroupStateSummary: {Target: ShareCoordinator, ReadOnly: true},
+	kafka.KeyWriteShareGroupState:       {Target: ShareCoordinator},
+	kafka.KeyDeleteShareGroupState:      {Target: ShareCoordinator},
+
+	kafka.KeyCreateTopics: {
+		Target:       Controller,
+		Quota:        MutationQuota,
+		ThrottleFrom: 3,
+		Items:        itemlist.ByName("Topics.Name", "Topics.Name"),
+		Reads:        fieldsFrom(1, "ValidateOnly"),
+	},
+	kafka.KeyDeleteTopics: {
+		Target:       Controller,
+		Quota:        MutationQuota,
+		ThrottleFrom: 2,
+		Items:        itemlist.ByName("Topics.Name", "Responses.Name"),
+	},
+	kafka.KeyCreatePartitions: {
+		Target:       Controller,
+		Quota:        MutationQuota,
+		ThrottleFrom: 1,
+		Items:        itemlist.ByName("Topics.Name", "Results.Name"),
+	},
+	kafka.KeyElectLeaders: {Target: Controller, Repeatable: always},
+	kafka.KeyAlterPartitionReassignments: {
+		Target:     Controller,
+		Repeatable: withoutCancellations,
+		Reads:      fieldsFrom(0, "Topics.Partitions.Replicas"),
+	},
+	kafka.KeyListPartitionReassignments: {Target: Controller, ReadOnly: true},
+	kafka.KeyAlterUserScramCredentials: {
+		Target:     Controller,
+		Repeatable: withoutDeletions,
+		Reads:      fieldsFrom(0, "Deletions"),
+	},
+	kafka.KeyUpdateFeatures: {
+		Target:     Controller,
+		Repeatable: always,
+		Reads:      fieldsFrom(1, "ValidateOnly"),
+	},
+	kafka.KeyAlterPartition:         {Target: Controller},
+	kafka.KeyAllocateProducerIds:    {Target: Controller, Repeatable: always},
+	kafka.KeyBrokerRegistration:     {Target: Controller, Repeatable: always},
+	kafka.KeyBrokerHeartbeat:        {Target: Controller, Repeatable: always},
+	kafka.KeyControllerRegistration: {Target: Controller, Repeatable: always},
+	kafka.KeyAssignReplicasToDirs:   {Target: Controller, Repeatable: always},
+	kafka.KeyUpdateRaftVoter:        {Target: Controller, Repeatable: always},
+	kafka.KeyEnvelope:               {Target: Controller},
+
+	// Each broker only knows its own groups, transactions, directories and clients.
+	kafka.KeyListGroups: {
+		Target:       ParticularBroker,
+		ReadOnly:     true,
+		ThrottleFrom: 2,
+		Broadcast:    true,
+		UniqueBy:     "Groups.GroupId",
+	},
+	kafka.KeyListTransactions: {
+		Target:    ParticularBroker,
+		ReadOnly:  true,
+		Broadcast: true,
+		UniqueBy:  "TransactionStates.TransactionalId",
+	},
+	kafka.KeyDescribeLogDirs: {
+		Target:       ParticularBroker,
+		ReadOnly:     true,
+		ThrottleFrom: 1,
+		Broadcast:    true,
+		StateDepth:   1,
+	},
+	kafka.KeyAlterReplicaLogDirs: {Target: ParticularBroker, Repeatable: always, NeedsNode: true, ThrottleFrom: 1},
+	kafka.KeyPushTelemetry:       {Target: ParticularBroker, Periodic: true},
+	kafka.KeySaslHandshake:       {Target: ParticularBroker},
+	kafka.KeySaslAuthenticate:    {Target: ParticularBroker},
+	kafka.KeyApiVersions:         {Target: ParticularBroker, ReadOnly: true, ThrottleFrom: 2},
+	kafka.KeyVote:                {Target: ParticularBroker},
+	kafka.KeyBeginQuorumEpoch:    {Target: ParticularBroker},
+	kafka.KeyEndQuorumEpoch:      {Target: ParticularBroker},
+
+	// Every broker answers these, or forwards them to the controller.
+	kafka.KeyMetadata: {
+		Target:        AnyBroker,
+		ReadOnly:      true,
+		ThrottleFrom:  6,
+		StateDepth:    2,
+		ListsBrokers:  true,
+		AwaitsLeaders: true,
+	},
+	kafka.KeyFindCoordinator: {
+		Target:       AnyBroker,
+		ReadOnly:     true,
+		ThrottleFrom: 2,
+		Items:        itemlist.ByName("CoordinatorKeys", "Coordinators.Key"),
+	},
+	kafka.KeyDescribeAcls: {Target: AnyBroker, ReadOnly: true, ThrottleFrom: 1},
+	kafka.KeyCreateAcls:   {Target: AnyBroker, Repeatable: always, ThrottleFrom: 1},
+	kafka.KeyDeleteAcls:   {Target: AnyBroker, ThrottleFrom: 1},
+	kafka.KeyDescribeConfigs: {
+		Target:       AnyBroker,
+		ReadOnly:     true,
+		ThrottleFrom: 2,
+		Items:        itemlist.ByResource("Results"),
+	},
+	kafka.KeyAlterConfigs: {
+		Target:       AnyBroker,
+		Repeatable:   always,
+		ThrottleFrom: 1,
+		Items:        itemlist.ByResource("Responses"),
+	},
+	kafka.KeyIncrementalAlterConfigs: {
+		Target:     AnyBroker,
+		Repeatable: withoutAppends,
+		Items:      itemlist.ByResource("Responses"),
+		Reads:      fieldsFrom(0, "Resources.Configs.ConfigOperation"),
+	},
+	kafka.KeyListConfigResources: {
+		Target:   AnyBroker,
+		ReadOnly: true,
+	},
+	kafka.KeyDescribeCluster: {Target: AnyBroker, ReadOnly: true},
+	kafka.KeyDescribeTopicPartitions: {
+		Target:     AnyBroker,
+		ReadOnly:   true,
+		StateDepth: 2,
+		Paged:      true,
+		Reads:      fieldsFrom(0, "Cursor", PageLimitField),
+	},
+	kafka.KeyDescribeClientQuotas:         {Target: AnyBroker, ReadOnly: true},
+	kafka.KeyAlterClientQuotas:            {Target: AnyBroker, Repeatable: always},
+	kafka.KeyDescribeUserScramCredentials: {Target: AnyBroker, ReadOnly: true},
+	kafka.KeyCreateDelegationToken:        {Target: AnyBroker, ThrottleFrom: 1},
+	kafka.KeyRenewDelegationToken:         {Target: AnyBroker, ThrottleFrom: 1},
+	kafka.KeyExpireDelegationToken:        {Target: AnyBroker, ThrottleFrom: 1},
+	kafka.KeyDescribeDelegationToken:      {Target: AnyBroker, ReadOnly: true, ThrottleFrom: 1},
+	kafka.KeyGetTelemetrySubscriptions:    {Target: AnyBroker, Periodic: true},
+	kafka.KeyDescribeQuorum:               {Target: AnyBroker, ReadOnly: true},
+	kafka.KeyAddRaftVoter:                 {Target: AnyBroker},
+	kafka.KeyRemoveRaftVoter:              {Target: AnyBroker},
+	kafka.KeyUnregisterBroker:             {Target: AnyBroker},
+	kafka.KeyUnregisterController:         {Target: AnyBroker},
+}

@@ -1,0 +1,142 @@
+package respond
+
+import (
+	"errors"
+	"fmt"
+	"reflect"
+
+	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi/internal/shared/apis"
+	"github.com/kgen-go/kgen/kapi/internal/shared/byname"
+	"github.com/kgen-go/kgen/kapi/internal/shared/errcodes"
+	"github.com/kgen-go/kgen/kapi/internal/shared/legacy"
+	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kreflect"
+	"github.com/kgen-go/kgen/kwire"
+)
+
+// A failure never reaches a client as success, or where the client does not look:
+//
+//	the handler                                 the client gets
+//	returns a code                              Kafka's response for a failed request
+//	... or sets it, for all of Fetch, Metadata  the code in each item, which is all that Java and librdkafka read
+//	sets a code that the version lacks          a failed request
+//	fails a group                               no offsets for it, because sarama would read them
+//	fails anything without a message            null, because Java shows "" instead of the code's own text
+//
+// If the response has no place for the code, the connection closes.
+
+// returnedFailure returns the response to a request whose handler has returned err.
+func (d *Draft) returnedFailure(err error) (kwire.Message, error) {
+	h, filled, req, version := d.rules, d.Resp, d.req, d.version
+	var coded *kerror.Error
+	if !errors.As(err, &coded) || coded.Code == kerror.None {
+		return nil, err
+	}
+
+	lacksBrokers := apis.BelongsTo(req, kafka.KeyMetadata) && !byname.IsSet(byname.Field(filled, "Brokers"))
+	if lacksBrokers && coded.Code != kerror.RebootstrapRequired {
+		h.warnOfNoBrokers.Do(func() {
+			d.Mistake = fmt.Errorf("a handler for Metadata returned %v before it listed the brokers, so Java's "+
+				"clients ignore the response and time out: fill in Brokers first", coded.Code)
+		})
+	}
+	return FailedRequest(filled, req, version, coded.Code)
+}
+
+// exposeFailures returns the response, or a replacement if the client would overlook a code that the handler has set.
+func (d *Draft) exposeFailures() (kwire.Message, error) {
+	h, resp, req, version := d.rules, d.Resp, d.req, d.version
+
+	// Only partitions can carry this code. Take them from the request only if the
+	// handler has removed some, because it may have edited the request too.
+	if code := legacy.GroupErrorWithoutField(resp, version); code != kerror.None {
+		if legacy.GroupErrorCarriers(resp, version) < max(d.carriers, 1) {
+			return FailedRequest(resp, req, version, code)
+		}
+		return resp, nil
+	}
+
+	code := h.codes.TopLevelCode(resp)
+	if code != kerror.None {
+		if items := failedItems(resp, req, version, code); items != nil {
+			return items, nil
+		}
+		if h.key == kafka.KeyOffsetFetch || h.codes.SentIn(resp, version).HasSuccess {
+			return FailedRequest(resp, req, version, code)
+		}
+	}
+
+	if h.key == kafka.KeyOffsetFetch || h.key == kafka.KeyDescribeShareGroupOffsets {
+		resp = withoutOffsetsOfFailedGroups(resp)
+	}
+	if code := h.codes.OmittedCode(resp, version); code != kerror.None {
+		return FailedRequest(resp, req, version, code)
+	}
+	return resp, nil
+}
+
+// FailedRequest returns the response to a request that has failed as a whole. It has the type of filled.
+func FailedRequest(filled, req kwire.Message, version int16, code kerror.Code) (kwire.Message, error) {
+	if items := failedItems(filled, req, version, code); items != nil {
+		return items, nil
+	}
+
+	resp := ErrorResponse(filled, req, version, code)
+	if !errcodes.TreeOf(resp).SentIn(resp, version).HasFailure {
+		return nil, fmt.Errorf("closing the connection, because the response has no place for %v "+
+			"(in an API of your own, add an ErrorCode to the response)", code)
+	}
+	return resp, nil
+}
+
+// failedItems returns a response with the code only in its items, or nil if the code belongs at the top level.
+func failedItems(filled, req kwire.Message, version int16, code kerror.Code) kwire.Message {
+	switch code {
+	case kerror.FetchSessionIdNotFound, kerror.InvalidFetchSessionEpoch, kerror.FetchSessionTopicIdError, kerror.RebootstrapRequired:
+		return nil
+	}
+
+	resp := byname.ShallowCopy(filled)
+	switch {
+	case apis.BelongsTo(req, kafka.KeyFetch):
+		kreflect.Fail(resp, req, version, code)
+	case apis.BelongsTo(req, kafka.KeyMetadata) && byname.IsSet(byname.Field(filled, "Brokers")): // Java ignores a response without them
+		byname.Field(resp, "Topics").Set(byname.Field(ErrorResponse(filled, req, version, code), "Topics"))
+	default:
+		return nil
+	}
+
+	byname.SetInt(byname.Field(resp, "ErrorCode"), int64(kerror.None))
+	if hasItems := errcodes.TreeOf(resp).SentIn(resp, version).HasFailure; !hasItems {
+		return nil
+	}
+	return resp
+}
+
+// withoutOffsetsOfFailedGroups returns resp, or a copy in which failed groups have no topics.
+func withoutOffsetsOfFailedGroups(resp kwire.Message) kwire.Message {
+	hasSucceeded := func(group reflect.Value) bool { return !byname.IsSet(group.FieldByName("ErrorCode")) }
+	if byname.Every(byname.Body(resp), "Groups", hasSucceeded) {
+		return resp
+	}
+
+	resp = byname.WithCopiedLists(resp, "Groups")
+	byname.ForEach(byname.Body(resp), "Groups", func(group reflect.Value) {
+		if topics := group.FieldByName("Topics"); byname.IsSet(topics) && !hasSucceeded(group) {
+			topics.SetZero()
+		}
+	})
+	return resp
+}
+
+// WithoutEmptyMessages returns resp, or a copy in which the empty messages of failures are null.
+func WithoutEmptyMessages(resp kwire.Message, version int16) kwire.Message {
+	codes, found := errcodes.TreeOf(resp), false
+	codes.EachEmptyMessage(byname.Body(resp), version, func(reflect.Value) { found = true })
+	if found {
+		resp = kreflect.Clone(resp)
+		codes.EachEmptyMessage(byname.Body(resp), version, reflect.Value.SetZero)
+	}
+	return resp
+}
