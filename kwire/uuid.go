@@ -9,6 +9,9 @@ import (
 
 // UUID is a 128-bit ID, with the most significant byte first. In the Kafka
 // protocol, the zero UUID means that there is no ID.
+//
+// It converts to and from the UUID of the standard package uuid. To create an
+// ID, use kwire.UUID(uuid.New()); to print one with dashes, use uuid.UUID(id).
 type UUID [16]byte
 
 // String returns the UUID in the format of Kafka: 22 characters of URL-safe
