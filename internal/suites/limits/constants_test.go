@@ -20,8 +20,8 @@ import (
 // after each number names the constant.
 func TestConstants(t *testing.T) {
 	rows := table(t, "Limit")
-	if len(rows) < 20 {
-		t.Errorf("the page has only %d limits, want 20 or more", len(rows))
+	if len(rows) < 15 {
+		t.Errorf("the page has only %d limits, want 15 or more", len(rows))
 	}
 
 	settings := table(t, "Setting")

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"reflect"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -15,24 +14,15 @@ import (
 	"github.com/kgen-go/kgen/internal/testing/messages"
 )
 
-// jsonReader names the row of the reader that -json generates.
+// jsonReader names the reader that -json generates.
 const jsonReader = "`UnmarshalJSON`, from `-json`"
 
-func statedJSONCost(t *testing.T) int {
-	t.Helper()
-	stated, err := strconv.Atoi(table(t, "Reader")[jsonReader][1])
-	if err != nil {
-		t.Fatal(err)
-	}
-	return stated
-}
-
-// Valid JSON must cost no more than the invalid input on the page.
+// Valid JSON must cost no more than the invalid input that TestMemory measures.
 func TestMemoryOfValidJSON(t *testing.T) {
 	if alloc.Race {
 		t.Skip("the race detector allocates, too")
 	}
-	stated := statedJSONCost(t)
+	stated := offPage[jsonReader]
 
 	for name, test := range map[string]struct {
 		message json.Unmarshaler
@@ -51,7 +41,7 @@ func TestMemoryOfValidJSON(t *testing.T) {
 
 			t.Logf("%.1f bytes allocated for each byte", perByte)
 			if err != nil || perByte > float64(stated) {
-				t.Errorf("got %.1f bytes for each byte and error %v, but the page states %d", perByte, err, stated)
+				t.Errorf("got %.1f bytes for each byte and error %v, but %d are stated", perByte, err, stated)
 			}
 		})
 	}
@@ -65,13 +55,13 @@ func shuffledJSONTags(testing.TB) []byte {
 	return append(input, `"}`...)
 }
 
-// The page's figure is measured with one message, so no other may have larger elements.
+// The stated figure is measured with one message, so no other may have larger elements.
 func TestJSONCostCoversEveryMessage(t *testing.T) {
 	all, err := messages.Schemas()
 	if err != nil {
 		t.Fatal(err)
 	}
-	limit := statedJSONCost(t) * len("0,")
+	limit := offPage[jsonReader] * len("0,")
 
 	for _, m := range all {
 		if size := largestElement(reflect.TypeOf(messages.New(m.Name))); size > limit {
