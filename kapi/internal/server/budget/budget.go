@@ -10,6 +10,36 @@
 //
 // A call takes its shares in that order, and holds them in its [Account] until it ends. It never waits for a pool
 // of which it holds a share, for an earlier pool, or under Server.Lock, so no two calls wait for each other.
+//
+// # Sizes
+//
+// Each pool has half of Server.MemoryBudget, or 256 MiB by default. Without that setting, a MaxFrame below
+// 64 MiB shrinks the pools. The first then holds four such frames, but at least 32 MiB. The other two hold
+// 512 bytes for each of MaxElements, up to 244 MiB, but no less than the first. A share that exceeds one
+// of the first two pools gets that pool alone.
+//
+// # Charges
+//
+// A large frame pays its size. A small one that overlaps pays its size and 16 KiB more.
+//
+// Decoding costs 512 bytes for each element, and three for each byte that is not in records. The elements
+// of the header count separately from those of the body. An ordinary Produce request pays nothing, so it
+// does not wait behind long polls.
+//
+// A response pays for the server's own copy beyond its first MiB. A Fetch gets that MiB or one batch, and at
+// most half of the room that is left. The server cannot cut other responses, such as ShareFetch, so they may
+// exceed the pool. Once unsent responses hold twice the pool and at least 512 MiB, another large one fails.
+//
+// A gateway reserves room before it forwards a request for records, for at most eight times the connection's
+// last response. The request keeps that room while it waits for a stalled broker, so other consumers may get
+// less. A response in a reused buffer pays for the whole buffer, which can be a quarter larger, and a broker
+// sends its first batch whatever the size. So responses that arrive together can exceed the pool.
+//
+// # Outside the budget
+//
+// A small request is free. By the costs above, it can take about 6 MiB. Neither does the budget count spare
+// buffers, which each garbage collection frees, nor the second response that the server builds if a handler
+// sets a field that the client's version lacks. TestIdleConnectionKeepsNoResponse bounds an idle connection.
 package budget
 
 import (
