@@ -17,6 +17,17 @@ import (
 	"github.com/kgen-go/kgen/kerror"
 )
 
+// An observedContext reveals that a call has started.
+type observedContext struct {
+	context.Context
+	used func()
+}
+
+func (c observedContext) Done() <-chan struct{} {
+	c.used()
+	return c.Context.Done()
+}
+
 // With the defaults, dialing a dead host takes as long as Patience.
 func TestSlowFirstAttemptIsRetried(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

@@ -28,7 +28,14 @@ const transit = 150 * time.Millisecond
 
 // connectDistant returns a cluster behind a slow link, which has measured Produce and Heartbeat.
 func (sim *simulation) connectDistant(maxConns int) *kapi.Cluster {
-	c := sim.connectWith(kapi.Config{
+	c := sim.connectWith(sim.distantConfig(maxConns))
+	mustCall(sim.t, c, callProduce)
+	mustCall(sim.t, c, callHeartbeat)
+	return c
+}
+
+func (sim *simulation) distantConfig(maxConns int) kapi.Config {
+	return kapi.Config{
 		Addrs:             []string{"memory:0"},
 		MaxConnsPerBroker: maxConns,
 		Dial: func(ctx context.Context, addr string) (net.Conn, error) {
@@ -38,10 +45,7 @@ func (sim *simulation) connectDistant(maxConns int) *kapi.Cluster {
 			}
 			return slowlink.Delay(conn, transit), nil
 		},
-	})
-	mustCall(sim.t, c, callProduce)
-	mustCall(sim.t, c, callHeartbeat)
-	return c
+	}
 }
 
 // timed returns how long f takes.
@@ -294,7 +298,7 @@ func (c stallingConn) Write(b []byte) (int, error) {
 	return c.after + n, err
 }
 
-// Each response names the member of its request. See TestFaults for how to run more seeds.
+// Each response names the member of its request. Config.Observe must account for all the traffic.
 func TestPipelinedResponsesReachTheirCallers(t *testing.T) {
 	forEachSeed(t, func(t *testing.T, seed uint64) {
 		simulate(t, 1, func(t *testing.T, sim *simulation) {
@@ -314,7 +318,9 @@ func TestPipelinedResponsesReachTheirCallers(t *testing.T) {
 				}
 				return nil
 			})
-			c := sim.connectDistant(2)
+			config := sim.distantConfig(2)
+			_, checkStats := observeWithWitness(t, &config)
+			c := sim.connectWith(config)
 
 			var callers sync.WaitGroup
 			var succeeded atomic.Int32
@@ -338,7 +344,9 @@ func TestPipelinedResponsesReachTheirCallers(t *testing.T) {
 				})
 			}
 			callers.Wait()
+			c.Close()
 
+			checkStats()
 			sim.update(func() {
 				for id, count := range executed {
 					wantAtMost(t, "executions of call "+id, count, 1)

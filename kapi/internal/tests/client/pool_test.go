@@ -7,6 +7,7 @@ import (
 	"io"
 	"math"
 	"net"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -46,6 +47,23 @@ func TestCanceledContextSendsNothing(t *testing.T) {
 		t.Errorf("%d requests, %d dials, %d lookups; want 100, 2, 1",
 			g.Arrived.Load(), n.dials.Load(), n.lookups.Load())
 	}
+}
+
+func TestCanceledContextSendsNoBatchAndNoPart(t *testing.T) {
+	simulate(t, 1, func(t *testing.T, sim *simulation) {
+		c := sim.connect("memory:0")
+		ctx, cancel := context.WithCancel(t.Context())
+		cancel()
+
+		for key, call := range map[kafka.Key]clusterCall{kafka.KeyProduce: callProduce, kafka.KeyDeleteTopics: callDeleteTopic} {
+			mustCall(t, c, call) // for the route and an idle connection
+
+			WantError(t, call(ctx, c), context.Canceled)
+
+			time.Sleep(roundTrip)
+			wantCount(t, key.String()+" requests", sim.count(key), 1)
+		}
+	})
 }
 
 func TestBurstStaysWithinDefaultLimit(t *testing.T) {
@@ -243,6 +261,30 @@ func TestCloseEndsRetriesButNotLaterCalls(t *testing.T) {
 
 	Eventually(t, "all connections are closed", n.allClosed)
 	WantError(t, ErrOf(c.Metadata(t.Context())), nil)
+}
+
+// Each lane has one place, so one of its calls is in flight, and the others are in line.
+func TestCloseEndsSentAndQueuedCalls(t *testing.T) {
+	simulate(t, 1, func(t *testing.T, sim *simulation) {
+		config := kapi.Config{Addrs: []string{"memory:0"}, Dial: sim.dial, MaxConnsPerBroker: 1}
+		conns := watchConns(&config)
+		c := sim.connectWith(config)
+		calls := []clusterCall{callProduce, callFetch, callHeartbeat, callDeleteTopic}
+		for _, call := range calls {
+			mustCall(t, c, call) // for the route
+		}
+		sim.update(func() { sim.brokers[0].frozen = true })
+		time.AfterFunc(time.Second, func() { c.Close() })
+
+		var running sync.WaitGroup
+		for i := range 3 * len(calls) {
+			running.Go(func() { WantError(t, calls[i%len(calls)](t.Context(), c), net.ErrClosed) })
+		}
+
+		wantTook(t, time.Second, running.Wait)
+		synctest.Wait()
+		wantCount(t, "open connections", int(conns.open.Load()), 0)
+	})
 }
 
 func TestIdleConnsExpireWithoutCalls(t *testing.T) {

@@ -7,8 +7,12 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
+
+	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
@@ -37,6 +41,70 @@ func TestLostChangeIsNotResent(t *testing.T) {
 	WantLog(t, resp, `{Results: [{GroupId: "g0", ErrorCode: NETWORK_EXCEPTION}, {GroupId: "g1"}]}`)
 	if lost.Load() != 1 {
 		t.Errorf("g0 was deleted %d times", lost.Load())
+	}
+}
+
+// All coordinators move after the first deletion, even within one request.
+func TestSplitChangeFollowsItsItemsAndMakesEachOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := newNetwork()
+		var mu sync.Mutex
+		deletions := map[string]int{}
+		on(n, func(node int32, _ *kafka.DeleteGroupsRequest, resp *kafka.DeleteGroupsResponse) error {
+			mu.Lock()
+			defer mu.Unlock()
+			for i, result := range resp.Results {
+				if n.coordinator(result.GroupId) != node {
+					resp.Results[i].ErrorCode = kerror.NotCoordinator
+					continue
+				}
+				deletions[result.GroupId]++
+				n.shift.Store(1)
+			}
+			return nil
+		})
+
+		resp, err := kapi.Ask(t.Context(), n.connect(t, 0), &kafka.DeleteGroupsRequest{GroupsNames: []string{"g0", "g1", "g3", "g4"}})
+
+		WantError(t, err, nil)
+		WantLog(t, resp, `{Results: [{GroupId: "g0"}, {GroupId: "g1"}, {GroupId: "g3"}, {GroupId: "g4"}]}`)
+		if diff := cmp.Diff(map[string]int{"g0": 1, "g1": 1, "g3": 1, "g4": 1}, deletions); diff != "" {
+			t.Errorf("deletions by group (-want +got):\n%s", diff)
+		}
+	})
+}
+
+// The first three requests for partition 0 fail. Its broker also leads partition 3, but not partition 1.
+func TestSplitReadOutlastsFailuresOfOnePart(t *testing.T) {
+	timedOut, moved := kerror.RequestTimedOut.Err(), kerror.NotLeaderOrFollower.Err()
+	for name, failures := range map[string][3]error{
+		"hangUps":  {ErrHangUp, ErrHangUp, ErrHangUp},
+		"timeouts": {timedOut, timedOut, timedOut},
+		"mixed":    {ErrHangUp, moved, timedOut},
+	} {
+		RunInBubble(t, name, func(t *testing.T) {
+			n := newNetwork()
+			var attempts atomic.Int32
+			on(n, func(_ int32, _ *kafka.ListOffsetsRequest, resp *kafka.ListOffsetsResponse) error {
+				results := resp.Topics[0].Partitions
+				if results[0].PartitionIndex == 0 && attempts.Add(1) <= 3 {
+					return failures[attempts.Load()-1]
+				}
+				for i := range results {
+					results[i].Offset = 10 + int64(results[i].PartitionIndex)
+				}
+				return nil
+			})
+			req := &kafka.ListOffsetsRequest{Topics: []kafka.ListOffsetsRequestTopic{{Name: "t"}}}
+			for _, p := range []int32{0, 1, 3} {
+				kwire.Add(&req.Topics[0].Partitions).PartitionIndex = p
+			}
+
+			resp, err := kapi.Ask(t.Context(), n.connect(t, 0), req)
+
+			WantError(t, err, nil)
+			WantLog(t, resp, `{Topics: [{Name: "t", Partitions: [{Offset: 10}, {PartitionIndex: 1, Offset: 11}, {PartitionIndex: 3, Offset: 13}]}]}`)
+		})
 	}
 }
 
