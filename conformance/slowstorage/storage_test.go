@@ -21,7 +21,7 @@ type storage struct {
 }
 
 type counts struct {
-	flushes, batches, failedBatches int
+	batches, failedBatches int
 }
 
 // An upload has the batches of one request.
@@ -70,7 +70,6 @@ func (s *storage) flushAll() {
 		time.Sleep(s.flushTime)
 		s.mu.Lock()
 
-		s.counts.flushes++
 		for _, u := range uploads {
 			for _, b := range u.batches {
 				s.decide(b)

@@ -40,10 +40,7 @@ type loadedSample struct {
 // loadSample loads c into the codecs that read and write it unchanged.
 func loadSample(c workload.Case, from []peer.Peer) (codecs []loadedSample) {
 	for _, p := range from {
-		if p.LoadByKey == nil {
-			continue
-		}
-		if codec, err := p.LoadByKey(c); err == nil && bytes.Equal(codec.EncodeNew(), c.Wire) {
+		if codec, err := p.Load(c); err == nil && bytes.Equal(codec.EncodeNew(), c.Wire) {
 			codecs = append(codecs, loadedSample{codec, p.Name})
 		}
 	}

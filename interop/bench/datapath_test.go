@@ -18,14 +18,9 @@ func BenchmarkConsume(b *testing.B) {
 			b.SkipNow()
 		}
 
-		measure := shortSample
-		if c.ConsumesIntoNewMemory {
-			measure = wholeCycles
-		}
-
 		consume := c.Consume(w)
-		measure(b, func() (err error) {
-			offsetSink, err = consume()
+		wholeCycles(b, func() (err error) {
+			sizeSink, err = consume()
 			return err
 		})
 	})
@@ -41,23 +36,14 @@ func BenchmarkProduce(b *testing.B) {
 			buffersSink, err = produce()
 			return err
 		})
-		b.ReportMetric(float64(len(slices.Concat(buffersSink...))), "frame-bytes")
+		b.ReportMetric(float64(len(slices.Concat(buffersSink...))), "frame-bytes") // weaker compression would be faster
 	})
 }
 
-func BenchmarkCheck(b *testing.B) {
-	eachClient(b, func(b *testing.B, w datapath.Workload, c datapath.Client) {
-		if c.Check == nil {
-			b.SkipNow()
-		}
-		shortSample(b, c.Check(w))
-	})
-}
-
-// eachClient is like eachCodec for the data path. The version in the names is the magic
-// of the batches.
+// eachClient runs all clients on a workload one after the other, so that changes in the speed
+// of the machine affect them equally. The version in the names is the magic of the batches.
 func eachClient(b *testing.B, f func(*testing.B, datapath.Workload, datapath.Client)) {
-	order := inOrder(b, append([]datapath.Client{datapath.Bound}, clients...))
+	order := inOrder(b, clients)
 	for _, w := range datapath.Workloads(datapath.Codecs...) {
 		for _, c := range order {
 			b.Run(w.String()+"/v=2/codec="+c.Name, func(b *testing.B) { f(b, w, c) })
@@ -76,12 +62,6 @@ func TestDataPath(t *testing.T) {
 				}
 				if c.Produce != nil {
 					checkProduced(t, w, slices.Concat(twice(t, c.Produce(w))...))
-				}
-				if c.Check == nil {
-					return
-				}
-				if err := c.Check(w)(); err != nil {
-					t.Error(err)
 				}
 			})
 		}

@@ -3,6 +3,8 @@ package bench
 import (
 	"os"
 	"runtime"
+	"slices"
+	"strconv"
 	"sync"
 	"testing"
 	"time"
@@ -26,16 +28,38 @@ var growHeap = sync.OnceFunc(func() {
 	runtime.GC()
 })
 
+// The sinks keep the compiler from omitting the work of a benchmark.
+var (
+	bytesSink   []byte
+	buffersSink [][]byte
+	sizeSink    int
+)
+
+// inOrder returns the codecs in a different order for each pass of the
+// benchmark command. The first codec of a case is at a disadvantage, because
+// caches and heap are still in the state that the previous case has left.
+func inOrder[T any](b *testing.B, codecs []T) []T {
+	pass := 0
+	if number := os.Getenv(passVariable); number != "" {
+		var err error
+		if pass, err = strconv.Atoi(number); err != nil || pass < 0 {
+			b.Fatalf("invalid %s %q: want a number from 0", passVariable, number)
+		}
+	}
+
+	first := pass % len(codecs)
+	return slices.Concat(codecs[first:], codecs[:first])
+}
+
+// passVariable is the environment variable for the number of the pass.
+const passVariable = "KGEN_BENCH_PASS"
+
 // yield lets the collector's worker run, as a server does whenever it waits for its socket. With one
 // processor, the worker would otherwise wait up to 10 ms for a preemption, with write barriers on.
 func yield() { runtime.Gosched() }
 
-// A method times an operation, and reports the result as ns/op. Each method uses CPU time,
-// which other processes disturb less than wall time.
-type method func(b *testing.B, op func() error)
-
-// shortSample times op for the duration of -benchtime, and adds an estimate of the cost of
-// its garbage. It suits any operation, even one that never causes a collection.
+// shortSample reports the CPU time of op over the duration of -benchtime, with an estimate of the
+// cost of its garbage. It suits any operation, even one that never causes a collection.
 func shortSample(b *testing.B, op func() error) {
 	warmUp(b, op)
 

@@ -1,5 +1,5 @@
 // Package tap_test runs franz-go and sarama through kgen's tap, with a cluster
-// of three fake brokers. It also has a benchmark of the tap.
+// of three fake brokers.
 package tap_test
 
 import (

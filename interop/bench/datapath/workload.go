@@ -1,5 +1,5 @@
-// Package datapath has the workloads for benchmarks of consumers, producers and
-// brokers, and implements them with kgen, franz-go and the bare libraries.
+// Package datapath has the workloads for benchmarks of consumers and producers,
+// and implements them with kgen and franz-go.
 package datapath
 
 import (
@@ -104,7 +104,7 @@ func (w Workload) plainBatch(partition int) records.Batch {
 func (w Workload) javaBatch(partition int) []byte {
 	batch := w.plainBatch(partition)
 	batch.Attributes = batch.Attributes.WithCodec(w.Codec)
-	batch.Payload, _ = compressAsJava(w.Codec, batch.Payload)
+	batch.Payload = compressAsJava(w.Codec, batch.Payload)
 	return must(batch.AppendTo(nil))
 }
 
@@ -122,15 +122,6 @@ func (w Workload) FetchFrame(version int16) []byte {
 	resp := kafka.NewFetchResponse()
 	resp.Responses = append(resp.Responses, topic)
 	return must(kafka.AppendResponse(nil, 1, resp, version))[sizePrefix:]
-}
-
-// ProduceFrame returns a Produce request frame without its size.
-func (w Workload) ProduceFrame(version int16) []byte {
-	req := newProduceRequest()
-	for i := range Partitions {
-		req.TopicData[0].PartitionData[i].Records = w.javaBatch(i)
-	}
-	return must(kafka.AppendRequest(nil, 1, ClientID, req, version))[sizePrefix:]
 }
 
 // ClientID is in the header of every request.

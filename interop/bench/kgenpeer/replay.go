@@ -3,7 +3,6 @@ package kgenpeer
 import (
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/interop/bench/peer"
-	"github.com/kgen-go/kgen/interop/bench/reuse"
 	"github.com/kgen-go/kgen/interop/bench/traffic"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -12,8 +11,8 @@ import (
 func NewReplayer(slots int) peer.Replayer { return &replayer{slots: make([]kwire.Message, slots)} }
 
 type replayer struct {
-	slots  []kwire.Message
-	memory reuse.Memory
+	slots []kwire.Message
+	arena kwire.Arena
 }
 
 func (r *replayer) Decode(slot int, f *traffic.Frame) error {
@@ -26,7 +25,8 @@ func (r *replayer) Decode(slot int, f *traffic.Frame) error {
 }
 
 func (r *replayer) DecodeAgain(slot int, f *traffic.Frame) error {
-	return r.memory.Decode(r.slots[slot], f.Body, f.Version)
+	r.arena.Reset()
+	return r.slots[slot].DecodeIn(&r.arena, f.Body, f.Version, 0)
 }
 
 func (r *replayer) Encode(dst []byte, slot int, f *traffic.Frame) []byte {

@@ -12,12 +12,12 @@ var sampleGroups = []struct{ name, op, suffix string }{
 	{"encode new, 10 elements; kmsg grows its buffer", "AllEncodeNew", "-x10/"},
 }
 
-func allAPIsTable(res results, base ...string) *table {
+func allAPIsTable(res results) *table {
 	t := newTable("all APIs", "cases", "median", "90th percentile", "cases behind")
 	for _, g := range sampleGroups {
 		var ratios []series
 		for _, k := range res.keysOf(g.op, "kgen") {
-			if r := res.ratio(k, base...); r != nil && strings.Contains(k.name, g.suffix) {
+			if r := res.ratio(k, bothKmsg...); r != nil && strings.Contains(k.name, g.suffix) {
 				ratios = append(ratios, r)
 			}
 		}

@@ -1,5 +1,7 @@
 package main
 
+import "slices"
+
 // changesTable compares each operation with the commit that was given with -before.
 func changesTable(res results) *table {
 	t := newTable("operation", "cases", "time / before")
@@ -31,4 +33,16 @@ func regressionsTable(res results) *table {
 		}
 	}
 	return t
+}
+
+func (res results) allocations(k key) figure { return exactFigure(res.series(k, "allocs/op")) }
+
+// operations returns the operations in the order in which they ran.
+func operations(res results) (ops []string) {
+	for _, k := range res.keys {
+		if !slices.Contains(ops, k.op) {
+			ops = append(ops, k.op)
+		}
+	}
+	return ops
 }

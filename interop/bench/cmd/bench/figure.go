@@ -27,14 +27,14 @@ func ratioFigure(s series) figure {
 	return withNoise(s, -2)
 }
 
-// wholeFigure is for counts and for differences in nanoseconds.
+// wholeFigure is for counts.
 func wholeFigure(s series) figure {
 	return withNoise(s, 0)
 }
 
 // exactFigure is for values without noise, such as sizes and allocations.
-func exactFigure(s series, decimals int) figure {
-	return newFigure(s, func(f figure) string { return round(f.value, -decimals) })
+func exactFigure(s series) figure {
+	return newFigure(s, func(f figure) string { return round(f.value, 0) })
 }
 
 // timeFigure prints nanoseconds in a suitable unit. It has two digits, or one if the noise
@@ -75,11 +75,7 @@ func firstDigit(x float64) int { return int(math.Floor(math.Log10(x) + 1e-9)) }
 // round prints x as a multiple of 10^digit.
 func round(x float64, digit int) string {
 	step := math.Pow10(digit)
-	rounded := math.Round(x/step) * step
-	if rounded == 0 {
-		rounded = 0 // not -0
-	}
-	return fmt.Sprintf("%.*f", max(-digit, 0), rounded)
+	return fmt.Sprintf("%.*f", max(-digit, 0), math.Round(x/step)*step)
 }
 
 // exceeds reports whether the figure is above limit by more than its noise.

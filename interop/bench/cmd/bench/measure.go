@@ -19,7 +19,6 @@ type suite struct {
 // measure builds the benchmarks and runs them. It appends each complete pass to the file
 // o.raw, so that a later failure loses nothing.
 func measure(dir string, o options, progress io.Writer) error {
-	start := time.Now()
 	temp, err := os.MkdirTemp("", "kgen-bench-")
 	if err != nil {
 		return err
@@ -47,8 +46,7 @@ func measure(dir string, o options, progress io.Writer) error {
 	fmt.Fprintln(progress, "saving the samples in", o.raw)
 
 	for pass := range o.passes {
-		passStart := time.Now()
-		fmt.Fprintf(progress, "%s pass %d\n", passStart.Format(time.TimeOnly), pass+1)
+		fmt.Fprintf(progress, "%s pass %d\n", time.Now().Format(time.TimeOnly), pass+1)
 		out, err := s.run(dir, pass, o)
 		if err != nil {
 			return fmt.Errorf("pass %d: %w\n%s", pass+1, err, out)
@@ -56,20 +54,8 @@ func measure(dir string, o options, progress io.Writer) error {
 		if _, err := raw.Write(out); err != nil {
 			return err
 		}
-
-		if o.isLastPass(pass, time.Since(start)+time.Since(passStart)) {
-			break
-		}
 	}
 	return raw.Close()
-}
-
-// isLastPass reports whether to skip the next pass, which would end nextEnd after the start.
-func (o options) isLastPass(pass int, nextEnd time.Duration) bool {
-	if o.publish && pass+1 < minPasses {
-		return false
-	}
-	return o.limit > 0 && nextEnd > o.limit
 }
 
 // describe returns the conditions of a measurement, as configuration lines of Go's
@@ -81,7 +67,7 @@ func describe(dir string, o options) (string, error) {
 	}
 
 	peers := []string{"kmsg " + oldKmsg}
-	for _, module := range []string{kmsgModule, franzModule, saramaModule, "github.com/segmentio/kafka-go"} {
+	for _, module := range []string{kmsgModule, franzModule, saramaModule} {
 		version, err := moduleVersion(dir, module)
 		if err != nil {
 			return "", err
@@ -143,14 +129,5 @@ func (s suite) run(dir string, pass int, o options) ([]byte, error) {
 	cmd.Env = append(os.Environ(),
 		"GOMAXPROCS=1", "GOGC=100", "GODEBUG=madvdontneed=0",
 		fmt.Sprintf("KGEN_BENCH_PASS=%d", pass))
-	out, err := cmd.CombinedOutput()
-	needsRequests := o.publish && !o.traffic
-	if err != nil || !needsRequests {
-		return out, err
-	}
-
-	// Requests use all cores and the network, so they need longer samples.
-	requests, err := goCommand(dir, "test", "-vet=off", "-run", "^$", "-bench", "^BenchmarkAsk$",
-		"-benchtime", (4 * o.benchtime).String(), "./franzgo")
-	return fmt.Appendln(out, requests), err
+	return cmd.CombinedOutput()
 }

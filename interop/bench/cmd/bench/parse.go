@@ -12,7 +12,7 @@ import (
 // A key identifies a benchmark.
 type key struct {
 	op    string
-	name  string // of the case, such as "apiversions-70/v=3"
+	name  string // of the case, such as "FetchRequest-x10/v=17"
 	codec string
 }
 
@@ -27,9 +27,8 @@ type results struct {
 	passes     int
 }
 
-// benchmarkName matches names such as BenchmarkEncode/apiversions-70/v=3/codec=kgen and
-// BenchmarkAsk/Metadata/goroutines=1/client=kapi-8, whose suffix is GOMAXPROCS.
-var benchmarkName = regexp.MustCompile(`^Benchmark(\w+)/(.+)/(?:codec|client)=(.+?)(?:-\d+)?$`)
+// benchmarkName matches names such as BenchmarkConsume/zstd-100/v=2/codec=kgen.
+var benchmarkName = regexp.MustCompile(`^Benchmark(\w+)/(.+)/codec=(.+)$`)
 
 // parse reads the output of one or more passes.
 func parse(output string) (results, error) {

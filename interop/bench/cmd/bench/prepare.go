@@ -76,7 +76,6 @@ func prepare(dir, temp, before string) (file string, err error) {
 	}
 
 	o.Replace[filepath.Join(bench, "saramapeer", "sarama.go")] = filepath.Join(extra, "sarama.go")
-	o.Replace[filepath.Join(bench, "saramapeer", "datapath.go")] = filepath.Join(extra, "sarama_datapath.go")
 	o.Replace[filepath.Join(bench, "kgopeer", "kgo.go")] = filepath.Join(extra, "kgo.go")
 	o.Replace[filepath.Join(bench, "peers_extra.go")] = filepath.Join(extra, "peers.go")
 

@@ -7,59 +7,17 @@ import (
 	"strings"
 )
 
-// headlineTables returns the tables of docs/reference/performance.md.
-func headlineTables(res results) []*table {
-	return []*table{
-		trafficTable(res),
-		pathTable(res, "consume", consume),
-	}
-}
-
-// secondaryTables returns the tables of bench/README.md, except those of single workloads.
-func secondaryTables(res results) []*table {
-	return []*table{
-		liveHeapTable(res),
-		pathTable(res, "consume with reuse", consumeReused),
-		produceTable(res),
-		pathTable(res, "check", check),
-		messagesTable(res, bothKmsg...),
-		unevenTable(res),
-		allAPIsTable(res, bothKmsg...),
-		fieldsTable(res),
-		requestsTable(res),
-	}
-}
-
-// summaryTables returns all published tables, except those of single workloads.
-func summaryTables(res results) []*table {
-	return slices.Concat(headlineTables(res), secondaryTables(res))
-}
-
 // publish rewrites the measured parts of the performance page and of the benchmark's README.
 func publish(performance, readme string, res results) error {
-	headlines := headlineTables(res)
-	details := append(secondaryTables(res), batchesTable(res), smallTable(res), largeTable(res))
-	if err := checkPublishable(res, slices.Concat(headlines, details)...); err != nil {
+	traffic, batches, allAPIs := trafficTable(res), batchesTable(res), allAPIsTable(res)
+	if err := checkPublishable(res, traffic, batches, allAPIs); err != nil {
 		return err
 	}
 
-	if err := rewrite(performance, join(headlines...)+trafficConditions(res)); err != nil {
+	if err := rewrite(performance, join(traffic, batches)+conditions(res)); err != nil {
 		return err
 	}
-	return rewrite(readme, join(details...)+requestsConditions(res)+"\n"+conditions(res))
-}
-
-// publishTraffic rewrites only the tables of recorded traffic, and their conditions.
-func publishTraffic(performance, readme string, res results) error {
-	traffic, liveHeap := trafficTable(res), liveHeapTable(res)
-	if err := checkPublishable(res, traffic, liveHeap); err != nil {
-		return err
-	}
-
-	if err := rewrite(performance, join(traffic)+trafficConditions(res)); err != nil {
-		return err
-	}
-	return rewrite(readme, join(liveHeap))
+	return rewrite(readme, join(allAPIs))
 }
 
 func checkPublishable(res results, tables ...*table) error {

@@ -3,7 +3,6 @@ package main
 import (
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 )
@@ -22,20 +21,17 @@ func decodeKey(codec string) key { return key{"Decode", "apiversions-70/v=3", co
 const twoPasses = `cpu: Some CPU @ 2.30GHz
 BenchmarkDecode/apiversions-70/v=3/codec=kgen      	100	 300.0 ns/op	2 allocs/op
 BenchmarkDecode/apiversions-70/v=3/codec=kmsg-1.14 	100	1000 ns/op
-BenchmarkAsk/Metadata/goroutines=1/client=franz-go-8 	100	9000 ns/op
 PASS
 BenchmarkDecode/apiversions-70/v=3/codec=kgen      	100	 340.0 ns/op	2 allocs/op
 `
 
 func TestParse(t *testing.T) {
-	ask := key{"Ask", "Metadata/goroutines=1", "franz-go"}
 	want := results{
 		samples: map[key]map[string][]float64{
 			decodeKey("kgen"):      {"ns/op": {300, 340}, "allocs/op": {2, 2}},
 			decodeKey("kmsg-1.14"): {"ns/op": {1000}},
-			ask:                    {"ns/op": {9000}},
 		},
-		keys:       []key{decodeKey("kgen"), decodeKey("kmsg-1.14"), ask},
+		keys:       []key{decodeKey("kgen"), decodeKey("kmsg-1.14")},
 		conditions: map[string]string{"cpu": "Some CPU @ 2.30GHz"},
 		passes:     2,
 	}
@@ -89,7 +85,6 @@ func TestFiguresHaveNoDigitsBelowNoise(t *testing.T) {
 		{"noise that rounds up", ratioFigure(series{0.4, 0.51, 0.645}), "0.5 ±0.1"},
 		{"time that rounds up", timeFigure(series{700, 970, 1200}), "1.0 µs"},
 		{"noisy count", wholeFigure(series{80, 104, 130}), "100 ±20"},
-		{"tie", wholeFigure(series{-3, -0.2, 2}), "0 ±2"},
 		{"steady time", timeFigure(series{26_700, 26_700, 26_700}), "27 µs"},
 		{"short time", timeFigure(series{1410, 1410, 1410}), "1.4 µs"},
 		{"noisy time", timeFigure(series{200, 342, 600}), "300 ns"},
@@ -106,22 +101,18 @@ func TestFiguresHaveNoDigitsBelowNoise(t *testing.T) {
 	}
 }
 
-func TestReport(t *testing.T) {
+func TestReportListsChanges(t *testing.T) {
 	got := report(mustParse(t, `
 BenchmarkDecode/slower/v=3/codec=kgen 1 400 ns/op 64 B/op 2 allocs/op
 BenchmarkDecode/slower/v=3/codec=before 1 100 ns/op 64 B/op 2 allocs/op
 BenchmarkDecode/wasteful/v=3/codec=kgen 1 100 ns/op 3 allocs/op
 BenchmarkDecode/wasteful/v=3/codec=before 1 100 ns/op 2 allocs/op
-BenchmarkFloor/slower/v=3/codec=walk 1 50 ns/op
-BenchmarkFloor/slower/v=3/codec=allocate 1 150 ns/op
 `))
 
 	for _, want := range []string{
 		"| Decode | 2 | **2.00 ±?** |",
 		"| Decode/slower/v=3 | 4.00 ±? | 2 | 2 |",
 		"| Decode/wasteful/v=3 | 1.00 ±? | 2 | 3 |",
-		"| slower/v=3 | 2.00 ±? | – |", // the lower bound
-		"| slower/v=3 | 400 ns<br>64 B in 2 | 100 ns<br>64 B in 2 |",
 	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("missing %q in the report:\n%s", want, got)
@@ -129,26 +120,8 @@ BenchmarkFloor/slower/v=3/codec=allocate 1 150 ns/op
 	}
 }
 
-func TestExplicitFlagsOverrideMode(t *testing.T) {
-	o, err := parseFlags([]string{"-passes=3", "-quick"})
-	if err != nil {
-		t.Fatalf("parseFlags: %v", err)
-	}
-	if o.passes != 3 || o.limit != 2*time.Minute {
-		t.Errorf("parseFlags = %+v, want 3 passes within two minutes", o)
-	}
-}
-
-func TestPublishRunsTenPasses(t *testing.T) {
+func TestPublishNeedsTenPasses(t *testing.T) {
 	if _, err := parseFlags([]string{"-publish", "-passes=9"}); err == nil {
 		t.Error("parseFlags accepts -publish with 9 passes")
-	}
-
-	o := options{publish: true, limit: time.Minute}
-	if o.isLastPass(8, time.Hour) {
-		t.Error("isLastPass stops after 9 passes")
-	}
-	if !o.isLastPass(9, time.Hour) {
-		t.Error("isLastPass ignores the limit after 10 passes")
 	}
 }

@@ -35,15 +35,7 @@ func combine(f func([]float64) float64, inputs ...series) series {
 	return result
 }
 
-func quotient(v []float64) float64   { return v[0] / v[1] }
-func difference(v []float64) float64 { return v[0] - v[1] }
-
-func sum(values []float64) (total float64) {
-	for _, v := range values {
-		total += v
-	}
-	return total
-}
+func quotient(v []float64) float64 { return v[0] / v[1] }
 
 func geometricMean(values []float64) float64 {
 	logs := 0.0
@@ -68,26 +60,15 @@ func quantile(values []float64, q float64) float64 {
 	return sorted[below] + (at-float64(below))*(sorted[above]-sorted[below])
 }
 
-// fastestKey returns the benchmark of the codec in base that k compares worst with.
-func (res results) fastestKey(k key, base ...string) (fastest key) {
-	worst := 0.0
+// ratio returns the time of k relative to the codec in base that it compares worst with.
+func (res results) ratio(k key, base ...string) (worst series) {
 	for _, codec := range base {
-		other := k.with(codec)
-		if r := median(combine(quotient, res.times(k), res.times(other))); r > worst {
-			worst, fastest = r, other
+		r := combine(quotient, res.times(k), res.times(k.with(codec)))
+		if worst == nil || median(r) > median(worst) {
+			worst = r
 		}
 	}
-	return fastest
-}
-
-// fastest returns the times of [results.fastestKey].
-func (res results) fastest(k key, base ...string) series {
-	return res.times(res.fastestKey(k, base...))
-}
-
-// ratio returns the time of k relative to the fastest codec in base.
-func (res results) ratio(k key, base ...string) series {
-	return combine(quotient, res.times(k), res.fastest(k, base...))
+	return worst
 }
 
 // mean returns the geometric mean of the ratios of the benchmarks.

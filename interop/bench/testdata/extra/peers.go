@@ -9,9 +9,6 @@ import (
 )
 
 func init() {
-	peers = append(peers,
-		peer.Peer{Name: "kmsg-1.14", Load: kmsg114peer.Load, LoadByKey: kmsg114peer.LoadByKey, NewReplayer: kmsg114peer.NewReplayer},
-		peer.Peer{Name: "sarama", Load: saramapeer.Load},
-	)
+	peers = append(peers, peer.Peer{Name: "kmsg-1.14", Load: kmsg114peer.Load, NewReplayer: kmsg114peer.NewReplayer})
 	clients = append(clients, saramapeer.Client, datapath.Client{Name: "franz-go-producer", Produce: kgopeer.Produce})
 }

@@ -3,66 +3,74 @@
 package saramapeer
 
 import (
-	"github.com/kgen-go/kgen/internal/testing/workload"
-	"github.com/kgen-go/kgen/interop/bench/peer"
+	"time"
+
+	"github.com/kgen-go/kgen/interop/bench/datapath"
 	"github.com/kgen-go/kgen/interop/bench/thirdparty/sarama"
 )
 
-// Load implements [peer.Peer.Load]. It checks the highest version that sarama
-// supports, because sarama encodes higher ones incorrectly instead of returning
-// an error.
-func Load(c workload.Case) (peer.Codec, error) {
-	switch name, v := c.Message.Info().Name, c.Version; {
-	case name == "ProduceRequest" && v <= 10:
-		return load[sarama.ProduceRequest](c)
-	case name == "FetchResponse" && v <= 12:
-		return load[sarama.FetchResponse](c)
-	case name == "ListOffsetsResponse" && v <= 6:
-		return load[sarama.OffsetResponse](c)
-	case name == "MetadataResponse" && v <= 11:
-		return load[sarama.MetadataResponse](c)
-	case name == "OffsetCommitRequest" && v <= 8:
-		return load[sarama.OffsetCommitRequest](c)
-	case name == "JoinGroupResponse" && v <= 8:
-		return load[sarama.JoinGroupResponse](c)
-	case name == "ApiVersionsResponse" && v <= 4:
-		return load[sarama.ApiVersionsResponse](c)
-	case name == "DeleteRecordsRequest" && v <= 2:
-		return load[sarama.DeleteRecordsRequest](c)
-	case name == "DescribeConfigsResponse" && v <= 4:
-		return load[sarama.DescribeConfigsResponse](c)
-	}
-	return peer.Codec{}, peer.ErrUnsupported
-}
+// The newest versions that sarama supports. They have no topic IDs.
+const (
+	fetchVersion   = 12
+	produceVersion = 10
+)
 
-type message[T any] interface {
-	*T
-	sarama.BenchMessage
-}
+// Client adds sarama to the benchmarks of the data path.
+var Client = datapath.Client{Name: "sarama", Consume: consume, Produce: produce}
 
-// load returns only the operations that sarama has. It cannot encode into an
-// existing buffer, decode strings without copying them, or decode into the same
-// value again.
-func load[T any, M message[T]](c workload.Case) (peer.Codec, error) {
-	m := M(new(T))
-	if err := sarama.BenchDecode(c.Wire, m, c.Version); err != nil {
-		return peer.Codec{}, err
-	}
+func consume(w datapath.Workload) func() (int, error) {
+	frame := w.FetchFrame(fetchVersion)
+	return func() (size int, err error) {
+		var resp sarama.FetchResponse
+		if err := sarama.BenchDecode(frame[datapath.ResponseHeaderSize:], &resp, fetchVersion); err != nil {
+			return 0, err
+		}
 
-	return peer.Codec{
-		EncodeNew: func() []byte {
-			b, err := sarama.BenchEncode(m)
-			if err != nil {
-				panic(err)
+		for _, p := range resp.Blocks[datapath.Topic] {
+			for _, rec := range p.RecordsSet[0].RecordBatch.Records {
+				size += len(rec.Key) + len(rec.Value)
+				for _, h := range rec.Headers {
+					size += len(h.Key) + len(h.Value)
+				}
 			}
-			return b
-		},
-		Decode: func(src []byte) error {
-			m := M(new(T))
-			peer.Sink = m
-			return sarama.BenchDecode(src, m, c.Version)
-		},
-		Message: m,
-		Input:   c.Wire,
-	}, nil
+		}
+		return size, nil
+	}
+}
+
+func produce(w datapath.Workload) func() ([][]byte, error) {
+	var batches [datapath.Partitions]sarama.RecordBatch
+	for i := range batches {
+		recs := w.Records(i)
+		batch := sarama.RecordBatch{
+			Version:          2,
+			Codec:            sarama.CompressionCodec(w.Codec),
+			CompressionLevel: sarama.CompressionLevelDefault,
+			LastOffsetDelta:  int32(len(recs) - 1),
+			FirstTimestamp:   time.UnixMilli(recs[0].Timestamp),
+			MaxTimestamp:     time.UnixMilli(recs[len(recs)-1].Timestamp),
+			ProducerID:       -1,
+			ProducerEpoch:    -1,
+			FirstSequence:    -1,
+		}
+
+		for _, rec := range recs {
+			delta := time.UnixMilli(rec.Timestamp).Sub(batch.FirstTimestamp)
+			r := &sarama.Record{TimestampDelta: delta, OffsetDelta: rec.Offset, Key: rec.Key, Value: rec.Value}
+			for _, h := range rec.Headers {
+				r.Headers = append(r.Headers, &sarama.RecordHeader{Key: []byte(h.Key), Value: h.Value})
+			}
+			batch.Records = append(batch.Records, r)
+		}
+		batches[i] = batch
+	}
+
+	return func() ([][]byte, error) {
+		req := &sarama.ProduceRequest{Version: produceVersion, RequiredAcks: sarama.WaitForAll, Timeout: 30_000}
+		for i, batch := range batches { // a copy, because sarama caches the compressed records in it
+			req.AddBatch(datapath.Topic, int32(i), &batch)
+		}
+		frame, err := sarama.BenchProduceFrame(datapath.ClientID, req)
+		return [][]byte{frame}, err
+	}
 }

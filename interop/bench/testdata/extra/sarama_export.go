@@ -1,14 +1,10 @@
 package sarama
 
-// BenchMessage is a message that sarama can encode and decode.
+// BenchMessage is a message that sarama can decode.
 type BenchMessage interface {
-	encoder
 	versionedDecoder
 	setVersion(int16)
 }
-
-// BenchEncode encodes a message like sarama's connections, but without metrics.
-func BenchEncode(m BenchMessage) ([]byte, error) { return encode(m, nil) }
 
 // BenchDecode decodes a message like sarama's connections, but without metrics.
 func BenchDecode(src []byte, m BenchMessage, version int16) error {

@@ -1,4 +1,4 @@
-package bench
+package messages_test
 
 import (
 	"cmp"
