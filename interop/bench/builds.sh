@@ -149,17 +149,13 @@ echo '|---|---|--:|--:|--:|--:|'
 generated_row "whole protocol"
 generated_row "since Kafka 2.8" -since 2.8
 generated_row "ten APIs" -only "$ten"
-generated_row "ten APIs, since Kafka 2.8" -only "$ten" -since 2.8
 generated_row "ten APIs, client" -only "$ten" -side client
-generated_row "ten APIs, client, since Kafka 2.8" -only "$ten" -side client -since 2.8
-generated_row "one API" -only Fetch
 
 kmsg_program 'for key := range int16(100) { use(kmsg.RequestForKey(key)); use(kmsg.ResponseForKey(key)) }' >main.go
 row "kmsg, all APIs" "$kmsg"
 kmsg_program "$(tr , '\n' <<<"$ten" | sed 's/.*/use(kmsg.NewPtr&Request()); use(kmsg.NewPtr&Response())/')" >main.go
 row "kmsg, ten APIs" "$kmsg"
 
-app_row "\`kframe.Fields\` with one struct type" selections 1
 app_row "\`kframe.Fields\` with ten struct types" selections 10
 app_row "a \`kapi\` client that sends Metadata" client
 app_row "that client and a \`kapi.Server\`" client_and_server

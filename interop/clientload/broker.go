@@ -6,7 +6,6 @@ import (
 	"net"
 	"slices"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
@@ -29,8 +28,7 @@ func (b broker) capacity() float64 { return float64(b.workers) / b.service.Secon
 // A server is a running broker.
 type server struct {
 	kapi.Server
-	slowdown atomic.Int64 // the time that each Produce request takes in addition
-	quota    quota
+	quota quota
 }
 
 // start starts a server on loopback.
@@ -47,7 +45,6 @@ func (b broker) start() (*server, error) {
 	})
 	kapi.HandleContext(&s.Server, func(ctx context.Context, _ *kapi.RequestHeader, _ *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
 		resp.ThrottleTimeMs = int32(s.quota.charge(ctx).Milliseconds())
-		time.Sleep(time.Duration(s.slowdown.Load()))
 		work()
 		resp.Responses[0].PartitionResponses[0].BaseOffset = 1
 		return nil
@@ -83,7 +80,6 @@ func (b broker) newWorkers() (work func()) {
 type setup struct {
 	clients.Client
 	server *server
-	dials  atomic.Int64
 }
 
 func (b broker) connect(client string) (*setup, error) {
@@ -97,7 +93,6 @@ func (b broker) connect(client string) (*setup, error) {
 		if addr != only {
 			return nil, fmt.Errorf("%s is not the server's address", addr)
 		}
-		s.dials.Add(1)
 		conn, err := new(net.Dialer).DialContext(ctx, "tcp", addr)
 		if err != nil || b.rtt == 0 {
 			return conn, err

@@ -1,17 +1,13 @@
-// Clientload measures kapi's client beside franz-go: under overload, with a broker that changes, under a
-// steady load, on a slow link, with canceled calls, and its CPU time. It prints the tables of "Clients"
-// in docs/reference/performance.md and interop/bench/README.md.
+// Clientload measures kapi's client beside franz-go: under overload, under a quota, on a slow link,
+// and its CPU time. It prints the tables of "Clients" in docs/reference/performance.md and
+// interop/bench/README.md.
 //
 // The broker serves one request of a connection at a time, as Kafka does. Each call sends one Produce
 // request, unless its row names another API. Apart from overload, the loads are these:
 //
-//   - The broker changes after kapi has learned to pipeline. It responds at once, with a round trip of
-//     100 ms, until it applies a quota or slows down. A call gives up after a second.
-//   - The steady load fits its deadlines, if a call waits 400 ms for one of kapi's 16 connections.
-//     franz-go uses one connection, which cannot carry it.
+//   - The quota starts after kapi has learned to pipeline. Until then, the broker responds at once, with
+//     a round trip of 100 ms. A call gives up after a second.
 //   - On the slow link, both clients pipeline. kapi's connections gain if requests take time at the broker.
-//   - Calls are canceled on a link with a round trip of 20 ms. kapi keeps each connection, but opens a
-//     few more, because each stays busy until its discarded response arrives.
 //   - CPU times are the medians of the passes. With -base, it also measures another checkout of kgen.
 //
 // Usage:
@@ -45,19 +41,17 @@ type report struct {
 
 func main() {
 	r := report{out: os.Stdout}
-	only := flag.String("only", "overload,change,steady,link,cancel,cpu", "the `tables` to print")
+	only := flag.String("only", "overload,quota,link,cpu", "the `tables` to print")
 	flag.DurationVar(&r.span, "span", 3*time.Second, "how long to measure each load, after as long a warmup")
-	flag.IntVar(&r.calls, "calls", 30_000, "the calls in each sample of CPU time")
-	flag.IntVar(&r.passes, "passes", 7, "the samples of CPU time")
+	flag.IntVar(&r.calls, "calls", 15_000, "the calls in each sample of CPU time")
+	flag.IntVar(&r.passes, "passes", 11, "the samples of CPU time")
 	flag.StringVar(&r.base, "base", "", "also measure the CPU time of kapi in this `checkout` of kgen")
 	flag.Parse()
 
 	tables := map[string]func() error{
 		"overload": r.overload,
-		"change":   r.change,
-		"steady":   r.steady,
+		"quota":    r.quota,
 		"link":     r.link,
-		"cancel":   r.cancel,
 		"cpu":      r.cpu,
 	}
 	for name := range strings.SplitSeq(*only, ",") {
@@ -108,55 +102,35 @@ func (r report) overload() error {
 		{"8 workers, 40 ms, loopback", broker{8, 40 * ms, 0}, overload{limit: 500 * ms}},
 		{"4 workers, 20 ms, round trip 150 ms", broker{4, 20 * ms, 150 * ms}, overload{limit: time.Second}},
 	} {
-		for _, end := range []string{"deadlines", "cancellations"} {
-			load.capacity, load.cancels = load.broker.capacity(), end == "cancellations"
-			err := r.compare(load.title+"; "+end, load.broker, func(s *setup) string {
-				threefold, tenfold := load.overload, load.overload
-				threefold.multiple, tenfold.multiple = 3, 10
-				return fmt.Sprintf("%.0f%%, %.0f%%", 100*threefold.goodput(s, r.span), 100*tenfold.goodput(s, r.span))
-			})
-			if err != nil {
-				return err
-			}
+		load.capacity = load.broker.capacity()
+		err := r.compare(load.title, load.broker, func(s *setup) string {
+			threefold, tenfold := load.overload, load.overload
+			threefold.multiple, tenfold.multiple = 3, 10
+			return fmt.Sprintf("%.0f%%, %.0f%%", 100*threefold.goodput(s, r.span), 100*tenfold.goodput(s, r.span))
+		})
+		if err != nil {
+			return err
 		}
 	}
 	return nil
 }
 
-func (r report) change() error {
-	const perSecond, limit = 100, time.Second
+func (r report) quota() error {
+	const perSecond = 100
 	fast := broker{rtt: 100 * ms}
-	underQuota := func(multiple float64) func(*setup) string {
+	measure := func(multiple float64) func(*setup) string {
 		return func(s *setup) string {
 			warmUp(s)
 			s.server.quota.limit(perSecond)
-			load := overload{capacity: perSecond, limit: limit, multiple: multiple}
+			load := overload{capacity: perSecond, limit: time.Second, multiple: multiple}
 			return fmt.Sprintf("%.0f%%", 100*load.goodput(s, r.span))
 		}
 	}
-	afterSlowdown := func(s *setup) string {
-		warmUp(s)
-		s.server.slowdown.Store(int64(300 * ms))
-		burst(s, limit)
-		if took, succeeded := timeToSuccess(s, limit, 2*r.span); succeeded {
-			return fmt.Sprintf("%.1f s", took.Seconds())
-		}
-		return fmt.Sprintf("over %g s", 2*r.span.Seconds())
-	}
 
-	r.header("change and load", clients.Names...)
+	r.header("successful calls, as a share of a quota of 100 a second", clients.Names...)
 	return errors.Join(
-		r.compare("a quota of 100 requests a second, 3 times as many calls: share of the quota", fast, underQuota(3)),
-		r.compare("the same, 10 times as many calls", fast, underQuota(10)),
-		r.compare("300 ms for each request, a burst of 1,000 calls: time from its end to a success", fast, afterSlowdown))
-}
-
-func (r report) steady() error {
-	r.header("deadlines of a second: calls that fail", clients.Names...)
-	return r.compare("32 callers, 400 ms for each request", broker{service: 400 * ms}, func(s *setup) string {
-		failed, calls := steadyLoad{callers: 32, stagger: 25 * ms, limit: time.Second}.failures(s, 2*r.span)
-		return fmt.Sprintf("%d of %d", failed, calls)
-	})
+		r.compare("300 calls a second", fast, measure(3)),
+		r.compare("1,000 calls a second", fast, measure(10)))
 }
 
 func (r report) link() error {
@@ -165,20 +139,6 @@ func (r report) link() error {
 	return errors.Join(
 		r.compare("the broker responds at once", broker{rtt: 150 * ms}, measure),
 		r.compare("the broker takes 20 ms for each request", broker{service: 20 * ms, rtt: 150 * ms}, measure))
-}
-
-func (r report) cancel() error {
-	const rtt = 20 * ms
-	r.header("60 calls among 360 others: dials, other calls that fail", clients.Names...)
-	measure := func(cancels bool) func(*setup) string {
-		return func(s *setup) string {
-			dials, failed := amongOthers(s, rtt, cancels)
-			return fmt.Sprintf("%d, %d", dials, failed)
-		}
-	}
-	return errors.Join(
-		r.compare("the 60 finish", broker{rtt: rtt}, measure(false)),
-		r.compare("the 60 are canceled in flight", broker{rtt: rtt}, measure(true)))
 }
 
 func (r report) cpu() error {

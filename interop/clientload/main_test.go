@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -9,7 +10,7 @@ import (
 	"github.com/kgen-go/kgen/interop/clientload/internal/clients"
 )
 
-// The figures depend on the machine, so this checks only that the loads reach the broker.
+// The figures depend on the machine, so this checks only that the calls reach the broker.
 func TestClientsMakeCalls(t *testing.T) {
 	for _, name := range clients.Names {
 		t.Run(name, func(t *testing.T) {
@@ -19,8 +20,8 @@ func TestClientsMakeCalls(t *testing.T) {
 			}
 			defer s.close()
 
-			if dials, failed := amongOthers(s, 2*ms, false); dials == 0 || failed > 0 {
-				t.Errorf("got %d dials and %d failed calls, want some and none", dials, failed)
+			if err := errors.Join(s.Produce(t.Context()), s.ListOffsets(t.Context())); err != nil {
+				t.Error(err)
 			}
 		})
 	}
@@ -52,30 +53,6 @@ func TestQuotaMutesEachConnectionUntilItsRequestIsPaid(t *testing.T) {
 
 		if want := [4]time.Duration{900 * ms, 1900 * ms, 2000 * ms, 900 * ms}; got != want {
 			t.Errorf("got the throttles and the wait %v, want %v", got, want)
-		}
-	})
-}
-
-func TestLoadsCountFailures(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		s, recovers := new(setup), time.Time{}
-		s.Produce = func(ctx context.Context) error {
-			if time.Now().Before(recovers) {
-				<-ctx.Done()
-			} else {
-				time.Sleep(500 * ms)
-			}
-			return ctx.Err()
-		}
-
-		recovers = time.Now().Add(2 * time.Second)
-		if failed, calls := (steadyLoad{callers: 2, limit: time.Second}).failures(s, 3*time.Second); failed != 4 || calls != 8 {
-			t.Errorf("%d of %d calls failed, want 4 of 8", failed, calls)
-		}
-
-		recovers = time.Now().Add(2 * time.Second)
-		if took, succeeded := timeToSuccess(s, time.Second, time.Minute); took != 2500*ms || !succeeded {
-			t.Errorf("timeToSuccess = %v, %t, want 2.5s, true", took, succeeded)
 		}
 	})
 }

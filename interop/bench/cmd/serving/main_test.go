@@ -41,21 +41,6 @@ func TestEverySubjectServesEveryLoad(t *testing.T) {
 	}
 }
 
-func TestSteadyLoadsAreServed(t *testing.T) {
-	short := steadyLoads()
-	for i := range short {
-		short[i].count = 2
-	}
-
-	var out strings.Builder
-	run{tables: [][]column{steadyTable}, loads: short, passes: 1, memory: memory{storeSize: 2 << 20}}.print(&out)
-
-	const ofShareGroups = 6 // which no tenant gets
-	if got, want := strings.Count(out.String(), "±"), 2*len(short)-ofShareGroups; got != want {
-		t.Errorf("the table has %d ratios, want %d:\n%s", got, want, &out)
-	}
-}
-
 func TestArgumentsChooseColumns(t *testing.T) {
 	for name, test := range map[string]struct {
 		arg     string

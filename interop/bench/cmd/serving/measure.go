@@ -4,7 +4,6 @@ package main
 
 import (
 	"bytes"
-	"encoding/binary"
 	"fmt"
 	"io"
 	"log"
@@ -12,7 +11,6 @@ import (
 	"math/rand/v2"
 	"net"
 	"slices"
-	"strings"
 	"time"
 )
 
@@ -20,7 +18,6 @@ import (
 // random order, because the speed of a machine drifts.
 func measure(subjects map[string]*process, l load, passes int) map[string][]time.Duration {
 	names := slices.Collect(maps.Keys(subjects))
-	names = slices.DeleteFunc(names, func(name string) bool { return !l.isServedBy(strings.TrimPrefix(name, basePrefix)) })
 	times := map[string][]time.Duration{}
 	for range passes {
 		rand.Shuffle(len(names), func(i, j int) { names[i], names[j] = names[j], names[i] })
@@ -54,9 +51,6 @@ func send(conn net.Conn, l load, count int) {
 			must(conn.Write(l.request))
 		}
 		must(io.ReadFull(conn, got))
-		for _, at := range l.ports {
-			binary.BigEndian.PutUint32(got[at:], brokerPort) // a gateway has its own
-		}
 		if !bytes.Equal(got, l.response) {
 			log.Fatalf("%s: wrong response", l.name)
 		}
@@ -65,10 +59,6 @@ func send(conn net.Conn, l load, count int) {
 
 // formatRatio returns the median of the ratios within each pass, and half their interquartile range.
 func formatRatio(times, base []time.Duration) string {
-	if times == nil || base == nil {
-		return "–" // a subject does not serve the load
-	}
-
 	ratios := make([]float64, len(times))
 	for pass := range ratios {
 		ratios[pass] = float64(times[pass]) / float64(base[pass])

@@ -2,24 +2,13 @@
 
 package main
 
-// This file has the bare proxies with which a gateway is compared.
-
 import (
 	"bufio"
-	"io"
 	"net"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kwire"
 )
-
-// relay leaves the bytes in the kernel, so no proxy that reads them can reach its time.
-func relay(client net.Conn, addr string) {
-	broker := must(net.Dial("tcp", addr))
-	defer broker.Close()
-	go io.Copy(client, broker)
-	io.Copy(broker, client)
-}
 
 // relayDecoded is the floor for a gateway: it decodes and encodes each message, and has no timeouts, budget or checks.
 func relayDecoded(client net.Conn, addr string) {
