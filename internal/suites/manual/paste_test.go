@@ -57,7 +57,7 @@ func TestCommentedCommands(t *testing.T) {
 // the tree may be an unpacked archive.
 func markdownFiles(t *testing.T) []string {
 	t.Helper()
-	notOurs := []string{"bin", "vendor", "conformance/work", "interop/bench/third_party"}
+	notOurs := []string{"bin", "vendor", "conformance/work"}
 
 	var names []string
 	err := fs.WalkDir(os.DirFS(root), ".", func(name string, entry fs.DirEntry, err error) error {

@@ -8,7 +8,7 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// partitions is the number of partitions of every topic, except in [Uneven].
+// partitions is the number of partitions of every topic.
 const partitions = 10
 
 // topicName returns a name of 20 characters.
@@ -27,8 +27,8 @@ func random(seed ...byte) *rand.ChaCha8 {
 }
 
 // metadata describes a cluster of three brokers, each with a replica of every
-// partition. sizes has the number of partitions of each topic.
-func metadata(sizes []int) *kafka.MetadataResponse {
+// partition.
+func metadata(topics int) *kafka.MetadataResponse {
 	m := kafka.NewMetadataResponse()
 	for i := range 3 {
 		m.Brokers = append(m.Brokers, kafka.MetadataResponseBroker{
@@ -41,13 +41,13 @@ func metadata(sizes []int) *kafka.MetadataResponse {
 	m.ClusterId = kwire.StringOf("abcdefghijklmnopqrstuv")
 	m.ControllerId = 1
 
-	for i, size := range sizes {
+	for i := range topics {
 		topic := kafka.MetadataResponseTopic{
 			Name:                      kwire.StringOf(topicName(i)),
 			TopicId:                   topicID(i),
 			TopicAuthorizedOperations: m.ClusterAuthorizedOperations, // the default: not requested
 		}
-		for j := range size {
+		for j := range partitions {
 			brokers := []int32{int32(j % 3), int32((j + 1) % 3), int32((j + 2) % 3)}
 			topic.Partitions = append(topic.Partitions, kafka.MetadataResponsePartition{
 				PartitionIndex:  int32(j),

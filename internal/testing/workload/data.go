@@ -65,14 +65,14 @@ func fetchRedirect() *kafka.FetchResponse {
 	return m
 }
 
-// produce returns a topic for each element of sizes, with that many partitions.
+// produce returns the given number of topics.
 // Each partition has a batch of batchSize bytes.
-func produce(sizes []int, batchSize int) *kafka.ProduceRequest {
+func produce(topics, batchSize int) *kafka.ProduceRequest {
 	m := kafka.NewProduceRequest()
 	m.Acks, m.TimeoutMs = -1, 30000
-	for i, size := range sizes {
+	for i := range topics {
 		topic := kafka.ProduceRequestTopicProduceData{Name: topicName(i)}
-		for j := range size {
+		for j := range partitions {
 			topic.PartitionData = append(topic.PartitionData, kafka.ProduceRequestPartitionProduceData{
 				Index:   int32(j),
 				Records: batch(batchSize),

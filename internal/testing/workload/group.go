@@ -12,14 +12,14 @@ func memberID(i int) string {
 	return fmt.Sprintf("consumer-%d-0f8fad5b-d9cb-469f-a165-70867728950e", i)
 }
 
-func offsetCommit(sizes []int) *kafka.OffsetCommitRequest {
+func offsetCommit(topics int) *kafka.OffsetCommitRequest {
 	m := kafka.NewOffsetCommitRequest()
 	m.GroupId = groupID
 	m.GenerationIdOrMemberEpoch = 5
 	m.MemberId = memberID(1)
-	for i, size := range sizes {
+	for i := range topics {
 		topic := kafka.OffsetCommitRequestTopic{Name: topicName(i)}
-		for j := range size {
+		for j := range partitions {
 			topic.Partitions = append(topic.Partitions, kafka.OffsetCommitRequestPartition{
 				PartitionIndex:       int32(j),
 				CommittedOffset:      int64(i*1000 + j),

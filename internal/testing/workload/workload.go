@@ -1,20 +1,17 @@
-// Package workload builds the messages for the project's benchmarks and
-// allocation tests. They have typical sizes and shapes for clients and brokers,
-// from an empty request of six bytes to a fetch of several megabytes.
-//
-// The values never change, so that results of different days can be compared.
+// Package workload builds the messages for the tests of allocations and of other clients.
+// They have typical sizes and shapes for clients and brokers, from an empty request of six
+// bytes to a fetch of several megabytes. [Samples] has a message of every API, for benchmarks.
 package workload
 
 import (
 	"fmt"
 	"reflect"
-	"slices"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// Workload is a message and the versions to measure.
+// Workload is a message and the versions to test.
 type Workload struct {
 	// Name contains the message and its size: "metadata-100x10" has 100 topics
 	// with 10 partitions each.
@@ -30,45 +27,33 @@ type Workload struct {
 	Small bool
 }
 
-// Each builds one workload at a time. Benchmarks use it so that the garbage
-// collector does not spend their time marking other workloads.
-func Each(yield func(Workload) bool) {
-	for _, build := range builders {
-		if !yield(build()) {
-			return
-		}
+// All builds the workloads. They take about 15 MB.
+func All() []Workload {
+	return []Workload{
+		small(of("produce-request", produceRequest(), 9, 8)),
+		small(of("produce-response", produceResponse(), 9, 8)),
+		small(of("fetch-request", fetchRequest(), 12, 11)),
+		small(of("fetch-response", fetchResponse(), 12, 11)),
+		small(of("offsetcommit-request", offsetCommitRequest(), 8, 7)),
+		small(of("offsetcommit-response", offsetCommitResponse(), 8, 7)),
+		small(of("heartbeat-request", heartbeatRequest(), 4, 3)),
+		small(of("heartbeat-response", heartbeatResponse(), 4, 3)),
+		of("metadata-100x10", metadata(100), 12, 11, 8),
+		of("metadata-1000x10", metadata(1000), 12, 11, 8),
+		of("metadata-unknowntags-100x10", withUnknownTags(metadata(100)), 12),
+		of("fetch-10x10x1K", fetch(1<<10), 12, 11),
+		of("fetch-10x10x64K", fetch(64<<10), 12, 11),
+		of("fetch-knowntags-10x10", fetchRedirect(), 16),
+		of("produce-10x10x1K", produce(10, 1<<10), 9, 8),
+		of("produce-10x10x64K", produce(10, 64<<10), 9, 8),
+		of("listoffsets-100x10", listOffsets(), 7, 6, 5),
+		of("offsetcommit-100x10", offsetCommit(100), 8, 7),
+		of("joingroup-100", joinGroup(), 9, 8, 7, 5),
+		of("apiversions-70", apiVersions(), 3, 2),
+		of("deleterecords-0", deleteRecords(0), 2, 1),
+		of("deleterecords-1", deleteRecords(1), 2, 1),
+		of("describeconfigs-300x3", describeConfigs(), 4, 3),
 	}
-}
-
-// All builds all workloads of [Each]. They take about 15 MB.
-func All() []Workload { return slices.Collect(Each) }
-
-var builders = []func() Workload{
-	func() Workload { return small(of("produce-request", produceRequest(), 9, 8)) },
-	func() Workload { return small(of("produce-response", produceResponse(), 9, 8)) },
-	func() Workload { return small(of("fetch-request", fetchRequest(), 12, 11)) },
-	func() Workload { return small(of("fetch-response", fetchResponse(), 12, 11)) },
-	func() Workload { return small(of("offsetcommit-request", offsetCommitRequest(), 8, 7)) },
-	func() Workload { return small(of("offsetcommit-response", offsetCommitResponse(), 8, 7)) },
-	func() Workload { return small(of("heartbeat-request", heartbeatRequest(), 4, 3)) },
-	func() Workload { return small(of("heartbeat-response", heartbeatResponse(), 4, 3)) },
-	func() Workload { return of("metadata-100x10", metadata(evenSizes(100)), 12, 11, 8) },
-	func() Workload { return of("metadata-1000x10", metadata(evenSizes(1000)), 12, 11, 8) },
-	func() Workload {
-		return of("metadata-unknowntags-100x10", withUnknownTags(metadata(evenSizes(100))), 12)
-	},
-	func() Workload { return of("fetch-10x10x1K", fetch(1<<10), 12, 11) },
-	func() Workload { return of("fetch-10x10x64K", fetch(64<<10), 12, 11) },
-	func() Workload { return of("fetch-knowntags-10x10", fetchRedirect(), 16) },
-	func() Workload { return of("produce-10x10x1K", produce(evenSizes(10), 1<<10), 9, 8) },
-	func() Workload { return of("produce-10x10x64K", produce(evenSizes(10), 64<<10), 9, 8) },
-	func() Workload { return of("listoffsets-100x10", listOffsets(), 7, 6, 5) },
-	func() Workload { return of("offsetcommit-100x10", offsetCommit(evenSizes(100)), 8, 7) },
-	func() Workload { return of("joingroup-100", joinGroup(), 9, 8, 7, 5) },
-	func() Workload { return of("apiversions-70", apiVersions(), 3, 2) },
-	func() Workload { return of("deleterecords-0", deleteRecords(0), 2, 1) },
-	func() Workload { return of("deleterecords-1", deleteRecords(1), 2, 1) },
-	func() Workload { return of("describeconfigs-300x3", describeConfigs(), 4, 3) },
 }
 
 func of(name string, m kwire.Message, versions ...int16) Workload {
@@ -104,9 +89,6 @@ type Case struct {
 
 // String returns the name and the version, such as "apiversions-70/v=3".
 func (c Case) String() string { return fmt.Sprintf("%s/v=%d", c.Name, c.Version) }
-
-// Flexible reports whether the version has compact lengths and tagged fields.
-func (c Case) Flexible() bool { return c.Message.Info().Flexible(c.Version) }
 
 // Cases returns every workload in each of its versions, encoded by the
 // generated code. They need about 40 MB.

@@ -67,8 +67,8 @@ func TestSizes(t *testing.T) {
 	}
 }
 
-// The first version must contain all fields of the message, so that benchmarks
-// measure the whole message.
+// The first version must contain all fields of the message, so that tests
+// cover the whole message.
 func TestFirstVersionHoldsEverything(t *testing.T) {
 	for _, w := range All() {
 		wire, err := w.Message.Encode(nil, w.Versions[0])
@@ -144,27 +144,5 @@ func TestFootprint(t *testing.T) {
 		int(unsafe.Sizeof(*m.Responses[0].Partitions[0].CurrentLeader))
 	if got.Structs() != wantBytes {
 		t.Errorf("%d bytes, want %d", got.Structs(), wantBytes)
-	}
-}
-
-func TestVariants(t *testing.T) {
-	c, err := of("two topics", deleteRecords(2)).In(1)
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	for topics, variant := range map[int]func() ([]byte, error){2: c.OtherValues, 1: c.OtherShape} {
-		wire, err := variant()
-		if err != nil {
-			t.Fatal(err)
-		}
-
-		var m kafka.DeleteRecordsRequest
-		if err := m.Decode(wire, 1); err != nil || len(m.Topics) != topics {
-			t.Fatalf("got %d topics, %v; want %d", len(m.Topics), err, topics)
-		}
-		if got := m.Topics[0]; got.Name != "topic-0000000000000_" || got.Partitions[0].Offset != 123455 {
-			t.Errorf("Topics[0] = %+v, want a changed name and offset", got)
-		}
 	}
 }
