@@ -5,5 +5,5 @@
 // field as zero, and package binding checks that a type has those that a client needs.
 //
 // Produce and Fetch are most of a broker's traffic. So that any generated package serves them about as fast
-// as a plain loop, a [PerType] keeps their [Table], whose fields are then reached by address.
+// as a plain loop, each type of them has a [Table], whose fields are then reached by address.
 package byname

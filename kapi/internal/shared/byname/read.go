@@ -16,6 +16,15 @@ func Body(m kwire.Message) reflect.Value {
 	return v.Elem()
 }
 
+// BodyType returns the type of the struct that m points to, or nil if there is none. m may be a nil pointer.
+func BodyType(m kwire.Message) reflect.Type {
+	t := reflect.TypeOf(m)
+	if t.Kind() != reflect.Pointer || t.Elem().Kind() != reflect.Struct {
+		return nil
+	}
+	return t.Elem()
+}
+
 // Field returns the named field of m, or an invalid value if there is none.
 func Field(m kwire.Message, name string) reflect.Value { return FieldOrSelf(Body(m), name) }
 

@@ -1,8 +1,6 @@
 package produced
 
 import (
-	"reflect"
-
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/byaddress"
 	"github.com/kgen-go/kgen/kapi/internal/shared/apis"
@@ -26,19 +24,29 @@ type layout struct {
 	message            byaddress.Field[kwire.NullString]
 }
 
-var layouts byname.PerType[layout]
+var layouts byaddress.Cache[*layout]
 
-func layoutOf(m kwire.Message) *layout { return layouts.Of(m, isProduce, findLayout) }
+func layoutOf(m kwire.Message) *layout {
+	if known, found := layouts.Load(m); found {
+		return known
+	}
+	return layouts.Add(m, findLayout(m))
+}
 
 func isProduce(m kwire.Message) bool { return apis.BelongsTo(m, kafka.KeyProduce) }
 
-func findLayout(body reflect.Type) layout {
+func findLayout(m kwire.Message) *layout {
+	body := byname.BodyType(m)
+	if body == nil || !isProduce(m) {
+		return &layout{}
+	}
+
 	shape := Items.Request
 	if byname.PathOf(body, shape.List) == nil {
 		shape = Items.Response
 	}
 
-	l := layout{Table: byname.FindTable(body, shape.List, shape.Partitions)}
+	l := &layout{Table: byname.FindTable(body, shape.List, shape.Partitions)}
 	l.acks = byname.OfBody[int16](&l.Table, "Acks")
 	l.name = byname.OfTopics[string](&l.Table, shape.Name)
 	l.topicID = byname.OfTopics[kwire.UUID](&l.Table, "TopicId")

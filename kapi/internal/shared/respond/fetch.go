@@ -1,7 +1,6 @@
 package respond
 
 import (
-	"reflect"
 	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
@@ -114,19 +113,29 @@ type fetchLayout struct {
 	records byaddress.Field[[]byte]
 }
 
-var fetchLayouts byname.PerType[fetchLayout]
+var fetchLayouts byaddress.Cache[*fetchLayout]
 
-func fetchLayoutOf(m kwire.Message) *fetchLayout { return fetchLayouts.Of(m, isFetch, findFetchLayout) }
+func fetchLayoutOf(m kwire.Message) *fetchLayout {
+	if known, found := fetchLayouts.Load(m); found {
+		return known
+	}
+	return fetchLayouts.Add(m, findFetchLayout(m))
+}
 
 func isFetch(m kwire.Message) bool { return apis.BelongsTo(m, kafka.KeyFetch) }
 
-func findFetchLayout(body reflect.Type) fetchLayout {
+func findFetchLayout(m kwire.Message) *fetchLayout {
+	body := byname.BodyType(m)
+	if body == nil || !isFetch(m) {
+		return &fetchLayout{}
+	}
+
 	topics := "Responses"
 	if byname.PathOf(body, topics) == nil {
 		topics = "Topics"
 	}
 
-	l := fetchLayout{Table: byname.FindTable(body, topics, "Partitions")}
+	l := &fetchLayout{Table: byname.FindTable(body, topics, "Partitions")}
 	byname.OfTopics[kwire.UUID](&l.Table, "TopicId") // only for checkFetch
 	byname.OfBody[int32](&l.Table, "MaxBytes")       // likewise
 	l.minBytes = byname.OfBody[int32](&l.Table, "MinBytes")
