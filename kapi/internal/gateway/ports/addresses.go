@@ -3,6 +3,7 @@ package ports
 import (
 	"iter"
 	"reflect"
+	"strings"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/byaddress"
@@ -70,6 +71,18 @@ func (a Address) setOffline() {
 }
 
 func isOffline(broker reflect.Value) bool { return byname.Int(broker.FieldByName("Port")) < 0 }
+
+// AddressPaths returns the paths to the structs with an address in a type of response, as kframe.Fields takes them.
+func AddressPaths(resp kwire.Message) (paths []string) {
+	for _, path := range pathsOf(resp) {
+		var names []string
+		for _, f := range path {
+			names = append(names, f.Name)
+		}
+		paths = append(paths, strings.Join(names, "."))
+	}
+	return paths
+}
 
 // An addressPath leads from a message to a struct with the address of a broker.
 type addressPath []*kreflect.Field
