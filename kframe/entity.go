@@ -2,8 +2,8 @@ package kframe
 
 import (
 	"slices"
-	"strings"
 
+	"github.com/kgen-go/kgen/internal/text/schemafacts"
 	"github.com/kgen-go/kgen/kreflect"
 )
 
@@ -80,18 +80,15 @@ func resourceNode(s *kreflect.Struct, path []*kreflect.Field, f *kreflect.Field,
 	return n
 }
 
-// topicResource is the ResourceType of topics.
-const topicResource = 2
-
 // resourceType returns the field with the type of the resource whose name is in f.
 // It is nil if f is not the name of a resource.
 func resourceType(s *kreflect.Struct, f *kreflect.Field) *kreflect.Field {
-	suffix, found := strings.CutPrefix(f.GoName, "ResourceName")
-	if !found || f.Kind != kreflect.String || f.Array {
+	name, isResourceName := schemafacts.ResourceTypeField(f.GoName, f.Type())
+	if !isResourceName {
 		return nil
 	}
 	for _, t := range s.Fields {
-		if t.GoName == "ResourceType"+suffix && t.Kind == kreflect.Int8 && !t.Array {
+		if t.GoName == name && t.Kind == kreflect.Int8 && !t.Array {
 			return t
 		}
 	}

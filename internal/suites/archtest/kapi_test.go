@@ -13,7 +13,8 @@ var kapiNetwork = strings.Fields("brokerlist budget connstate fault frames link 
 func kapiLayers(names ...string) []string {
 	patterns := []string{
 		"kwire", "kwire/codec", "kreflect", "kframe", "kerror", "kenum",
-		"gen/kafka", "internal/byaddress", "internal/kafkadata/...", "internal/poison", "internal/text/printable",
+		"gen/kafka", "internal/byaddress", "internal/kafkadata/...", "internal/poison",
+		"internal/text/printable", "internal/text/schemafacts",
 	}
 	for _, name := range names {
 		patterns = append(patterns, "kapi/internal/"+name+"/...")

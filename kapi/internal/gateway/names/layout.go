@@ -3,10 +3,10 @@ package names
 import (
 	"reflect"
 	"slices"
-	"strings"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/internal/byaddress"
+	"github.com/kgen-go/kgen/internal/text/schemafacts"
 	"github.com/kgen-go/kgen/kapi/internal/shared/apis"
 	"github.com/kgen-go/kgen/kapi/internal/shared/byname"
 	"github.com/kgen-go/kgen/kreflect"
@@ -69,11 +69,11 @@ func findPlaces(t reflect.Type, s *kreflect.Struct, hasKeys bool) (places []plac
 		}
 
 		p := place{Field: f, path: goField.Index}
-		switch suffix, isResource := strings.CutPrefix(f.GoName, "ResourceName"); {
+		switch typeField, isResource := schemafacts.ResourceTypeField(f.GoName, f.Type()); {
 		case f.Struct != nil:
 			p.inner = findPlaces(goField.Type, f.Struct, hasKeys)
 		case isResource:
-			p.resourceType = byname.PathOf(t, "ResourceType"+suffix)
+			p.resourceType = byname.PathOf(t, typeField)
 		default:
 			p.isKey, p.kind = isCoordinatorKey(f), markedKind(f)
 		}
@@ -86,7 +86,8 @@ func leadsToNames(f *kreflect.Field, hasKeys bool) bool {
 	if f.Struct != nil {
 		return slices.ContainsFunc(f.Struct.Fields, func(inner *kreflect.Field) bool { return leadsToNames(inner, hasKeys) })
 	}
-	isName := markedKind(f) != "" || hasKeys && isCoordinatorKey(f) || strings.HasPrefix(f.GoName, "ResourceName")
+	_, isResource := schemafacts.ResourceTypeField(f.GoName, f.Type())
+	isName := markedKind(f) != "" || hasKeys && isCoordinatorKey(f) || isResource
 	return f.Kind == kreflect.String && isName
 }
 

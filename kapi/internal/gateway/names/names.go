@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/text/schemafacts"
 	"github.com/kgen-go/kgen/kapi/internal/shared/apis"
 	"github.com/kgen-go/kgen/kapi/internal/shared/byname"
 	"github.com/kgen-go/kgen/kapi/internal/shared/legacy"
@@ -34,7 +35,7 @@ var coordinatorKinds = map[kenum.CoordinatorType]kreflect.Entity{
 
 // resourceKinds covers both ACLs and configurations, which share only the number for topics.
 var resourceKinds = map[int64]kreflect.Entity{
-	int64(kenum.ResourceTypeTopic):           kreflect.TopicName,
+	schemafacts.TopicResourceType:            kreflect.TopicName,
 	int64(kenum.ResourceTypeGroup):           kreflect.GroupID,
 	int64(kenum.ResourceTypeTransactionalId): kreflect.TransactionalID,
 	int64(kenum.ConfigResourceTypeGroup):     kreflect.GroupID,

@@ -5,9 +5,9 @@ import (
 	"reflect"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/text/schemafacts"
 	"github.com/kgen-go/kgen/kapi/internal/gateway/names"
 	"github.com/kgen-go/kgen/kapi/internal/shared/byname"
-	"github.com/kgen-go/kgen/kenum"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -73,7 +73,7 @@ func excessOf(key kafka.Key, req kwire.Message) (what string, code kerror.Code) 
 		}
 	case kafka.KeyDescribeConfigs, kafka.KeyAlterConfigs, kafka.KeyIncrementalAlterConfigs:
 		isTopic := func(r reflect.Value) bool {
-			return byname.Int(r.FieldByName("ResourceType")) == int64(kenum.ConfigResourceTypeTopic)
+			return byname.Int(r.FieldByName("ResourceType")) == schemafacts.TopicResourceType
 		}
 		if !byname.Every(byname.Body(req), "Resources", isTopic) { // even a group's configuration can name a topic
 			return "configurations of anything but topics", kerror.ClusterAuthorizationFailed
