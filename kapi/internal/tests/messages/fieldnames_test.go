@@ -29,7 +29,11 @@ import (
 // A literal counts as a path of fields if it looks like one, or if it is passed to a lookup. In a case, a table's row or an
 // if statement for some APIs, and in the functions that only those use, the path must exist in these APIs. Elsewhere, any will do.
 func TestEveryLiteralNamesAField(t *testing.T) {
-	dirs := append(Must(filepath.Glob("../../*")), "../../..")
+	dirs := []string{"../../.."}
+	for _, layer := range []string{"shared", "client", "server", "gateway"} {
+		dirs = append(dirs, Must(filepath.Glob("../../"+layer+"/*"))...)
+	}
+
 	checked := 0
 	for _, dir := range dirs {
 		source := newSource()
