@@ -69,11 +69,11 @@ func findPlaces(t reflect.Type, s *kreflect.Struct, hasKeys bool) (places []plac
 		}
 
 		p := place{Field: f, path: goField.Index}
-		switch typeField, isResource := schemafacts.ResourceTypeField(f.GoName, f.Type()); {
+		switch typeField, isResource := resourceTypeField(f); {
 		case f.Struct != nil:
 			p.inner = findPlaces(goField.Type, f.Struct, hasKeys)
 		case isResource:
-			p.resourceType = byname.PathOf(t, typeField)
+			p.resourceType, p.kind = byname.PathOf(t, typeField), markedKind(f)
 		default:
 			p.isKey, p.kind = isCoordinatorKey(f), markedKind(f)
 		}
@@ -86,9 +86,14 @@ func leadsToNames(f *kreflect.Field, hasKeys bool) bool {
 	if f.Struct != nil {
 		return slices.ContainsFunc(f.Struct.Fields, func(inner *kreflect.Field) bool { return leadsToNames(inner, hasKeys) })
 	}
-	_, isResource := schemafacts.ResourceTypeField(f.GoName, f.Type())
+	_, isResource := resourceTypeField(f)
 	isName := markedKind(f) != "" || hasKeys && isCoordinatorKey(f) || isResource
 	return f.Kind == kreflect.String && isName
+}
+
+// resourceTypeField also accepts a list of names, so that a policy checks them if a fork has one.
+func resourceTypeField(f *kreflect.Field) (name string, isResource bool) {
+	return schemafacts.ResourceTypeField(f.GoName, f.Kind.String())
 }
 
 // Kinds are the kinds of name that this package finds.

@@ -2,6 +2,7 @@ package names
 
 import (
 	"errors"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -162,5 +163,28 @@ func TestRenameRemovesElementsFromItsCopy(t *testing.T) {
 				t.Errorf("the input (-before +after):\n%s", diff)
 			}
 		})
+	}
+}
+
+func TestRenameFindsResourcesOfAFork(t *testing.T) {
+	type request struct {
+		ResourceTypeList   int8
+		ResourceNameList   []string
+		ResourceNameMarked string
+	}
+	versions := kreflect.Versions{Low: 0, High: 0}
+	schema := &kreflect.Struct{Fields: []*kreflect.Field{
+		{GoName: "ResourceTypeList", Kind: kreflect.Int8, Versions: versions},
+		{GoName: "ResourceNameList", Kind: kreflect.String, Versions: versions, Array: true},
+		{GoName: "ResourceNameMarked", Kind: kreflect.String, Versions: versions, Entity: kreflect.TopicName},
+	}}
+	const topic = 2
+	got := request{topic, []string{"orders"}, "orders"}
+
+	r := renamer{rename: renameOrders}
+	r.fields(reflect.ValueOf(&got).Elem(), findPlaces(reflect.TypeOf(got), schema, false))
+
+	if diff := cmp.Diff(request{topic, []string{"ORDERS"}, "ORDERS"}, got); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
