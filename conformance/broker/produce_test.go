@@ -1,6 +1,7 @@
 package broker_test
 
 import (
+	"encoding/binary"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -14,7 +15,7 @@ import (
 )
 
 // records.CheckProduce must accept a batch in a Produce request if the broker does,
-// and otherwise return the same error code.
+// and otherwise return the same error code. The exception is bytes behind the batch, which only the broker can drop.
 func TestProduced(t *testing.T) {
 	b := theBroker(t)
 	topic := b.topic(t, b.dial(t), "produced")
@@ -36,7 +37,11 @@ func TestProduced(t *testing.T) {
 		data, changes := producedBatch(t, random, int64(i))
 		result := produce(t, c, topic, data)
 		codes[result.ErrorCode]++
-		if code, err := records.CheckProduce(data); code != result.ErrorCode {
+		want := result.ErrorCode
+		if want == kerror.None && len(data) > 12+int(binary.BigEndian.Uint32(data[8:])) {
+			want = kerror.InvalidRecord
+		}
+		if code, err := records.CheckProduce(data); code != want {
 			t.Errorf("%v:\nthe broker returns %v %q\nkgen returns %v, %v\n%x",
 				changes, result.ErrorCode, result.ErrorMessage.Value, code, err, data[:min(len(data), 300)])
 		}

@@ -154,16 +154,6 @@ func TestFullSegmentIsFollowedByAnother(t *testing.T) {
 	}
 }
 
-func TestBytesBehindABatchAreNotStored(t *testing.T) {
-	s := open(t, t.TempDir())
-
-	store(t, s, slices.Concat(twoRecords, []byte("extra")))
-
-	if got := len(must(os.ReadFile(s.segment.Name()))); got != len(twoRecords) {
-		t.Errorf("the segment has %d bytes, want %d", got, len(twoRecords))
-	}
-}
-
 func TestBatchesShareTheNextFlushAndAreHiddenUntilThen(t *testing.T) {
 	s := open(t, t.TempDir())
 	started, outcome := holdFlushes(s)

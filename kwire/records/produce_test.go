@@ -53,7 +53,6 @@ func TestCheckProduce(t *testing.T) {
 		want kerror.Code
 	}{
 		{"batch", good, kerror.None},
-		{"batch and a part of another one", slices.Concat(good, good[:40]), kerror.None},
 		{"idempotent", build(BuilderOptions{Producer: &Producer{ID: 1}}, Record{Timestamp: now}), kerror.None},
 		{"without a timestamp", build(BuilderOptions{}, Record{Timestamp: NoTimestamp}), kerror.None},
 		{"no data", nil, kerror.InvalidRecord},
@@ -94,6 +93,20 @@ func TestCheckProduce(t *testing.T) {
 	} {
 		if code, err := CheckProduce(test.data); code != test.want || (err == nil) != (code == kerror.None) {
 			t.Errorf("%s: got %v, %v, want %v", test.name, code, err, test.want)
+		}
+	}
+}
+
+// Kafka drops such bytes. A server that stored them would lose the batches that it appends next.
+func TestCheckProduceRejectsBytesBehindTheBatch(t *testing.T) {
+	batch, err := Build(nil, Record{Timestamp: 1000})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for _, n := range []int{1, 12, 40, len(batch) - 1} {
+		if code, err := CheckProduce(slices.Concat(batch, batch[:n])); code != kerror.InvalidRecord || err == nil {
+			t.Errorf("%d bytes: got %v, %v, want INVALID_RECORD", n, code, err)
 		}
 	}
 }
