@@ -34,7 +34,7 @@ type Waiter struct {
 	Since time.Time // when the call began to want a connection
 
 	inLine  atomic.Bool
-	call    Member
+	call    lineMember
 	list    *list.List
 	element *list.Element
 }
@@ -42,14 +42,14 @@ type Waiter struct {
 // IsInLine reports whether w has been added, and not removed. It needs no lock.
 func (w *Waiter) IsInLine() bool { return w.inLine.Load() }
 
-// A Member is a pointer to a struct that embeds a Waiter.
-type Member interface{ waiter() *Waiter }
+// A lineMember is a pointer to a struct that embeds a Waiter.
+type lineMember interface{ waiter() *Waiter }
 
 func (w *Waiter) waiter() *Waiter { return w }
 
 // A Line holds the waiters of one lane. Each quota has its own queue, so that while the broker
 // throttles CreateTopics, for example, those calls keep their order and heartbeats pass them.
-type Line[W Member] struct {
+type Line[W lineMember] struct {
 	queues [apis.NumQuotas]queue
 	length int
 

@@ -45,6 +45,6 @@ func TestNamesComeFromTheRequestThenFromMetadata(t *testing.T) {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 	if !added || !failed || len(ids) != 3 {
-		t.Errorf("Add() = %v, FailRest() = %v and IDs() = %v, want true, true and three IDs", added, failed, ids)
+		t.Errorf("add() = %v, failRest() = %v and ids() = %v, want true, true and three IDs", added, failed, ids)
 	}
 }

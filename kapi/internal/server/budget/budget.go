@@ -20,13 +20,13 @@
 //
 // # Charges
 //
-// A large frame pays its size. A small one that overlaps pays its size and 16 KiB more.
+// A large frame pays its size. A small one that overlaps pays its memory, 16 KiB more, and up to 2 MiB for what is not records.
 //
-// Decoding costs 512 bytes for each element, and three for each byte that is not in records. The elements
-// of the header count separately from those of the body. An ordinary Produce request pays nothing, so it
-// does not wait behind long polls.
+// Decoding costs 512 bytes for each element that it allows, and three for each byte that is not in records.
+// The allowance doubles from 4,096 until it suffices, and the header may have as many elements again for free.
+// An ordinary Produce request pays nothing, so it does not wait behind long polls.
 //
-// A response pays for the server's own copy beyond its first MiB. A Fetch gets that MiB or one batch, and at
+// A response pays for the server's own copy beyond its first MiB. A Fetch gets that MiB or one batch, plus at
 // most half of the room that is left. The server cannot cut other responses, such as ShareFetch, so they may
 // exceed the pool. Once unsent responses hold twice the pool and at least 512 MiB, another large one fails.
 //

@@ -93,7 +93,7 @@ const (
 	reasonStillRunning                      // a handler may still have it, or one that must precede it
 )
 
-// verdictMap are those for the partitions of one request.
+// A verdictMap has the verdicts for the partitions of one request.
 type verdictMap map[produced.Hash]verdict
 
 // has reports whether a partition has a verdict.

@@ -240,7 +240,7 @@ func TestTryStartStartsAllOrNone(t *testing.T) {
 	isStarted := s.tryStart(1, []arrivedBatch{other, {batchSource: source, batchID: at(0, 0)}})
 
 	if got, _ := s.start(2, other); isStarted || got != "new" {
-		t.Errorf("TryStart() = %t, and its new batch is then %q", isStarted, got)
+		t.Errorf("tryStart() = %t, and its new batch is then %q", isStarted, got)
 	}
 }
 
@@ -333,7 +333,7 @@ func TestSequenceNumbersWrapAround(t *testing.T) {
 		{half, 0, false},
 	} {
 		if got := isLater(test.a, test.b); got != test.want {
-			t.Errorf("IsLater(%d, %d) = %t", test.a, test.b, got)
+			t.Errorf("isLater(%d, %d) = %t", test.a, test.b, got)
 		}
 	}
 }

@@ -41,7 +41,7 @@ func TestVerdictOf(t *testing.T) {
 		{"AWS_MSK_IAM", `no "request-id"`, verdictUndecided},
 	} {
 		if got := verdictOf(test.mechanism, []byte(test.token)); got != test.want {
-			t.Errorf("VerdictOf(%s, %q) = %d, want %d", test.mechanism, test.token, got, test.want)
+			t.Errorf("verdictOf(%s, %q) = %d, want %d", test.mechanism, test.token, got, test.want)
 		}
 	}
 }
