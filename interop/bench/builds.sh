@@ -17,7 +17,7 @@ cat "$root/go.sum" "$root/interop/go.sum" >go.sum
 cat >go.mod <<EOF
 module example.com/builds
 
-go 1.27.0
+go $(go list -C "$root" -m -f '{{.GoVersion}}')
 
 require github.com/kgen-go/kgen v0.0.0
 

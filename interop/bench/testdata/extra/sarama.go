@@ -9,7 +9,7 @@ import (
 	"github.com/kgen-go/kgen/interop/bench/thirdparty/sarama"
 )
 
-// The newest versions that sarama supports. They have no topic IDs.
+// sarama has no topic IDs, so it gets versions with names.
 const (
 	fetchVersion   = 12
 	produceVersion = 10
