@@ -30,7 +30,7 @@ type stepper struct {
 
 // A step is a request that the relay has stopped.
 type step struct {
-	name string // "fetch 51", "commit" or "abort"
+	name string // "fetch 51", "commit", "abort" or "response"
 	fate chan fate
 }
 
@@ -39,6 +39,7 @@ type fate int
 const (
 	deliver      fate = iota
 	loseResponse      // the broker executes the request, and then the relay hangs up
+	holdResponse      // the broker executes the request, and its response is another step
 )
 
 // startStepper starts a program, with the relay's address as its first argument.
@@ -132,12 +133,15 @@ func (s *stepper) relay(client net.Conn) {
 		if err != nil {
 			return
 		}
-		fate, decided := s.decide(request)
+		fate, decided := s.decide(stepName(request))
 		if !decided {
 			return
 		}
 
 		response, err := exchange(broker, request)
+		if err == nil && fate == holdResponse {
+			fate, _ = s.decide("response")
+		}
 		if err != nil || fate == loseResponse || kwire.WriteFrame(client, response) != nil {
 			return
 		}
@@ -146,9 +150,9 @@ func (s *stepper) relay(client net.Conn) {
 
 const maxRelayed = 16 << 20
 
-// decide waits for the fate of a request. It returns false if the program exits first.
-func (s *stepper) decide(request []byte) (fate, bool) {
-	next := step{name: stepName(request), fate: make(chan fate, 1)}
+// decide waits for the fate of a step, unless its name is empty. It returns false if the program exits first.
+func (s *stepper) decide(name string) (fate, bool) {
+	next := step{name: name, fate: make(chan fate, 1)}
 	if next.name == "" {
 		return deliver, true
 	}

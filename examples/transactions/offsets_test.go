@@ -21,7 +21,7 @@ func TestTransactionWithOnlyAnOffset(t *testing.T) {
 	})
 	p := startProducer(t, b)
 
-	must(t, p.commitOffset(t.Context(), "billing", partition{"orders", 3}, 42))
+	must(t, p.commitOffset(t.Context(), "billing", source{partition: partition{"orders", 3}}, 42))
 	must(t, p.end(t.Context(), commit))
 
 	wantRequests(t, requests, "7/32766 billing at orders-3 offset 42", "7/32766 committed true")
@@ -33,19 +33,22 @@ func TestResumeOffset(t *testing.T) {
 		committed int64
 		pending   int64 // of a transaction that completes after the first request, or 0
 		isStale   bool  // the commit is for a deleted topic of the same name
+		metadata  string
 		want      int64
 	}{
-		"committed":           {committed: 10, want: 10},
-		"committed zero":      {committed: 0, want: 0},
-		"no commit":           {committed: -1, want: first},
-		"pending transaction": {committed: 10, pending: 20, want: 20},
-		"deleted topic":       {committed: 10, isStale: true, want: first},
+		"committed":                 {committed: 10, want: 10},
+		"committed zero":            {committed: 0, want: 0},
+		"no commit":                 {committed: -1, want: first},
+		"pending transaction":       {committed: 10, pending: 20, want: 20},
+		"deleted topic":             {committed: 10, isStale: true, want: first},
+		"commit after a recreation": {committed: 10, metadata: "topic ID AAAAAAAAAAAAAAAAAAAAAQ", want: first},
+		"another tool's metadata":   {committed: 10, metadata: "reset by hand", want: 10},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := fakebroker.NewUnstarted()
 			kapi.Handle(&b.Server, func(_ *kafka.RequestHeader, req *kafka.OffsetFetchRequest, resp *kafka.OffsetFetchResponse) error {
 				result := &resp.Groups[0].Topics[0].Partitions[0]
-				result.CommittedOffset = test.committed
+				result.CommittedOffset, result.Metadata = test.committed, kwire.StringOf(test.metadata)
 				if test.isStale && req.Groups[0].Topics[0].TopicId != (kwire.UUID{}) {
 					result.CommittedOffset = -1
 				}
@@ -62,8 +65,11 @@ func TestResumeOffset(t *testing.T) {
 				}
 				return nil
 			})
+			cluster := connect(t, b)
+			from, err := findSource(t.Context(), cluster, orders)
+			must(t, err)
 
-			got, err := resumeOffset(t.Context(), connect(t, b), "billing", orders)
+			got, err := resumeOffset(t.Context(), cluster, "billing", from)
 
 			if err != nil || got != test.want {
 				t.Errorf("resumeOffset() = %d, %v, want %d", got, err, test.want)

@@ -37,8 +37,11 @@ func keepCopying(ctx context.Context, config kapi.Config, name string, from, to 
 	}
 }
 
-// shouldRestart reports whether err is a retriable code, a network error or a timeout.
+// shouldRestart reports whether err is a retriable code, a network error, a timeout or a recreated input.
 func shouldRestart(err error) bool {
+	if errors.Is(err, errRecreated) {
+		return true
+	}
 	if failure, ok := errors.AsType[*kerror.Error](err); ok {
 		return failure.Code.Retriable()
 	}

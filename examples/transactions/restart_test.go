@@ -32,6 +32,7 @@ func TestShouldRestart(t *testing.T) {
 		"silent broker":            {os.ErrDeadlineExceeded, true},
 		"slow dial":                {context.DeadlineExceeded, true},
 		"moved leader":             {kerror.NotLeaderOrFollower.Err(), true},
+		"recreated input":          {errRecreated, true},
 		"fenced":                   {kerror.ProducerFenced.Err(), false},
 		"old epoch":                {kerror.InvalidProducerEpoch.Err(), false},
 		"late commit":              {kerror.InvalidTxnState.Err(), false},
