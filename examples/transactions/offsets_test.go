@@ -42,6 +42,7 @@ func TestResumeOffset(t *testing.T) {
 		"pending transaction":       {committed: 10, pending: 20, want: 20},
 		"deleted topic":             {committed: 10, isStale: true, want: first},
 		"commit after a recreation": {committed: 10, metadata: "topic ID AAAAAAAAAAAAAAAAAAAAAQ", want: first},
+		"commit without an ID":      {committed: 10, metadata: "topic ID AAAAAAAAAAAAAAAAAAAAAA", want: 10},
 		"another tool's metadata":   {committed: 10, metadata: "reset by hand", want: 10},
 	} {
 		t.Run(name, func(t *testing.T) {
