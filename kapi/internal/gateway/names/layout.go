@@ -91,7 +91,7 @@ func leadsToNames(f *kreflect.Field, hasKeys bool) bool {
 	return f.Kind == kreflect.String && isName
 }
 
-// resourceTypeField also accepts a list of names, so that a policy checks them if a fork has one.
+// resourceTypeField also accepts a list of names, such as a fork's ResourceNameList beside ResourceTypeList.
 func resourceTypeField(f *kreflect.Field) (name string, isResource bool) {
 	return schemafacts.ResourceTypeField(f.GoName, f.Kind.String())
 }
