@@ -11,7 +11,7 @@ import (
 
 // If this line does not compile, the version of kgen in go.mod does not support
 // this code. Regenerate the package, or require the kgen that generated it.
-const _ = codec.Generation8
+const _ = codec.Generation9
 
 // NewCoordinatorKey returns a new key of a coordinator record with the given
 // key, with all fields set to their defaults. The error is

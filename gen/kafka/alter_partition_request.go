@@ -277,8 +277,38 @@ func (m *AlterPartitionRequestTopicData) encode(e *codec.Encoder, b []byte, vers
 	b = codec.AppendUUID(b, &m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
-	for j := range m.Partitions {
-		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		b = codec.Extend(b, 8)
+		p := codec.LastRun(b, 8)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutInt32(4, elem.LeaderEpoch)
+
+		if version <= 2 {
+			b = codec.AppendCompactInt32s(b, elem.NewIsr)
+			if len(elem.NewIsrWithEpochs) != 0 {
+				return e.InElement(e.NotInVersion("NewIsrWithEpochs"), "Partitions", j)
+			}
+		} else {
+			if len(elem.NewIsr) != 0 {
+				return e.InElement(e.NotInVersion("NewIsr"), "Partitions", j)
+			}
+
+			if len(elem.NewIsrWithEpochs) == 0 {
+				b = codec.AppendNoElements(b, codec.Compact, elem.NewIsrWithEpochs == nil)
+			} else if b = elem.encodeNewIsrWithEpochs(e, b, version); e.Failed() {
+				return e.InElement(b, "Partitions", j)
+			}
+		}
+
+		b = codec.Extend(b, 5)
+		p = codec.LastRun(b, 5)
+		p.PutInt8(0, elem.LeaderRecoveryState)
+		p.PutInt32(1, elem.PartitionEpoch)
+
+		if elem.UnknownTags.IsEmpty() {
+			b = append(b, 0) // no tagged fields
+		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
@@ -295,8 +325,37 @@ func (m *AlterPartitionRequestTopicData) decode(d *codec.Decoder, b []byte, i in
 
 	i = codec.InnerArray(d, b, i, codec.Compact, 14, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
-	for j := range m.Partitions {
-		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		if len(b)-i < 8 {
+			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 LeaderEpoch:4"), "Partitions", j)
+		}
+		p := codec.RunAt(b, i, 8)
+		elem.PartitionIndex = p.Int32(0)
+		elem.LeaderEpoch = p.Int32(4)
+		i += 8
+
+		if version <= 2 {
+			i = d.CompactInt32s(b, i, &elem.NewIsr, &slabs.int32s, partitionsLeft-j, "NewIsr")
+		} else {
+			if codec.NoElements(b, i, codec.Compact, &elem.NewIsrWithEpochs) {
+				i++
+			} else if i = elem.decodeNewIsrWithEpochs(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+				return d.InElement(i, "Partitions", j)
+			}
+		}
+
+		if i < 0 || len(b)-i < 5 {
+			return d.InElement(d.ShortRun(b, i, "LeaderRecoveryState:1 PartitionEpoch:4"), "Partitions", j)
+		}
+		p = codec.RunAt(b, i, 5)
+		elem.LeaderRecoveryState = p.Int8(0)
+		elem.PartitionEpoch = p.Int32(1)
+		i += 5
+
+		if codec.NoTags(b, i) {
+			i++ // skip the tag count, 0
+		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
@@ -304,84 +363,48 @@ func (m *AlterPartitionRequestTopicData) decode(d *codec.Decoder, b []byte, i in
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-func (m *AlterPartitionRequestPartitionData) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.Extend(b, 8)
-	p := codec.LastRun(b, 8)
-	p.PutInt32(0, m.PartitionIndex)
-	p.PutInt32(4, m.LeaderEpoch)
+// encodeNewIsrWithEpochs is for an array that has elements.
+func (m *AlterPartitionRequestPartitionData) encodeNewIsrWithEpochs(e *codec.Encoder, b []byte, version int16) []byte {
+	b = codec.AppendCompactLen(b, len(m.NewIsrWithEpochs))
+	if e.Failed() {
+		return b
+	}
+	for j, list := 0, m.NewIsrWithEpochs; j < len(list); j++ {
+		elem := &list[j]
+		b = codec.Extend(b, 12)
+		p := codec.LastRun(b, 12)
+		p.PutInt32(0, elem.BrokerId)
+		p.PutInt64(4, elem.BrokerEpoch)
 
-	if version <= 2 {
-		b = codec.AppendCompactInt32s(b, m.NewIsr)
-		if len(m.NewIsrWithEpochs) != 0 {
-			return e.NotInVersion("NewIsrWithEpochs")
-		}
-	} else {
-		if len(m.NewIsr) != 0 {
-			return e.NotInVersion("NewIsr")
-		}
-
-		b = codec.AppendCompactLen(b, len(m.NewIsrWithEpochs))
-		for j, list := 0, m.NewIsrWithEpochs; j < len(list); j++ {
-			elem := &list[j]
-			b = codec.Extend(b, 12)
-			p := codec.LastRun(b, 12)
-			p.PutInt32(0, elem.BrokerId)
-			p.PutInt64(4, elem.BrokerEpoch)
-
-			if elem.UnknownTags.IsEmpty() {
-				b = append(b, 0) // no tagged fields
-			} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
-				return e.InElement(b, "NewIsrWithEpochs", j)
-			}
+		if elem.UnknownTags.IsEmpty() {
+			b = append(b, 0) // no tagged fields
+		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
+			return e.InElement(b, "NewIsrWithEpochs", j)
 		}
 	}
 
-	b = codec.Extend(b, 5)
-	p = codec.LastRun(b, 5)
-	p.PutInt8(0, m.LeaderRecoveryState)
-	p.PutInt32(1, m.PartitionEpoch)
-
-	return e.UnknownTags(b, m.UnknownTags)
+	return b
 }
 
-func (m *AlterPartitionRequestPartitionData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionRequestSlabs, remaining int) int {
-	if len(b)-i < 8 {
-		return d.ShortRun(b, i, "PartitionIndex:4 LeaderEpoch:4")
-	}
-	p := codec.RunAt(b, i, 8)
-	m.PartitionIndex = p.Int32(0)
-	m.LeaderEpoch = p.Int32(4)
-	i += 8
+// decodeNewIsrWithEpochs is for an array that has elements.
+func (m *AlterPartitionRequestPartitionData) decodeNewIsrWithEpochs(d *codec.Decoder, b []byte, i int, version int16, slabs *alterPartitionRequestSlabs, remaining int) int {
+	i = codec.InnerArray(d, b, i, codec.Compact, 13, &m.NewIsrWithEpochs, &slabs.BrokerState, remaining, "NewIsrWithEpochs")
+	for j, list := 0, m.NewIsrWithEpochs; j < len(list); j++ {
+		elem := &list[j]
+		if len(b)-i < 12 {
+			return d.InElement(d.ShortRun(b, i, "BrokerId:4 BrokerEpoch:8"), "NewIsrWithEpochs", j)
+		}
+		p := codec.RunAt(b, i, 12)
+		elem.BrokerId = p.Int32(0)
+		elem.BrokerEpoch = p.Int64(4)
+		i += 12
 
-	if version <= 2 {
-		i = d.CompactInt32s(b, i, &m.NewIsr, &slabs.int32s, remaining, "NewIsr")
-	} else {
-		i = codec.SparseArray(d, b, i, codec.Compact, 13, &m.NewIsrWithEpochs, &slabs.BrokerState, remaining, "NewIsrWithEpochs")
-		for j, list := 0, m.NewIsrWithEpochs; j < len(list); j++ {
-			elem := &list[j]
-			if len(b)-i < 12 {
-				return d.InElement(d.ShortRun(b, i, "BrokerId:4 BrokerEpoch:8"), "NewIsrWithEpochs", j)
-			}
-			p := codec.RunAt(b, i, 12)
-			elem.BrokerId = p.Int32(0)
-			elem.BrokerEpoch = p.Int64(4)
-			i += 12
-
-			if codec.NoTags(b, i) {
-				i++ // skip the tag count, 0
-			} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
-				return d.InElement(i, "NewIsrWithEpochs", j)
-			}
+		if codec.NoTags(b, i) {
+			i++ // skip the tag count, 0
+		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
+			return d.InElement(i, "NewIsrWithEpochs", j)
 		}
 	}
 
-	if i < 0 || len(b)-i < 5 {
-		return d.ShortRun(b, i, "LeaderRecoveryState:1 PartitionEpoch:4")
-	}
-	p = codec.RunAt(b, i, 5)
-	m.LeaderRecoveryState = p.Int8(0)
-	m.PartitionEpoch = p.Int32(1)
-	i += 5
-
-	return d.UnknownTags(b, i, &m.UnknownTags)
+	return i
 }

@@ -233,8 +233,19 @@ func (m *AssignReplicasToDirsRequestDirectoryData) encode(e *codec.Encoder, b []
 	b = codec.AppendUUID(b, &m.Id)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
-	for j := range m.Topics {
-		if b = m.Topics[j].encode(e, b, version); e.Failed() {
+	for j, list := 0, m.Topics; j < len(list); j++ {
+		elem := &list[j]
+		b = codec.AppendUUID(b, &elem.TopicId)
+
+		if len(elem.Partitions) == 0 {
+			b = codec.AppendNoElements(b, codec.Compact, elem.Partitions == nil)
+		} else if b = elem.encodePartitions(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
+		}
+
+		if elem.UnknownTags.IsEmpty() {
+			b = append(b, 0) // no tagged fields
+		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
@@ -251,8 +262,23 @@ func (m *AssignReplicasToDirsRequestDirectoryData) decode(d *codec.Decoder, b []
 
 	i = codec.InnerArray(d, b, i, codec.Compact, 18, &m.Topics, &slabs.TopicData, remaining, "Topics")
 	topicsLeft := codec.Groups(remaining, len(m.Topics))
-	for j := range m.Topics {
-		if i = m.Topics[j].decode(d, b, i, version, slabs, topicsLeft-j); i < 0 {
+	for j, list := 0, m.Topics; j < len(list); j++ {
+		elem := &list[j]
+		if len(b)-i < 16 {
+			return d.InElement(d.ShortRun(b, i, "TopicId:16"), "Topics", j)
+		}
+		elem.TopicId = codec.RunAt(b, i, 16).UUID(0)
+		i += 16
+
+		if codec.NoElements(b, i, codec.Compact, &elem.Partitions) {
+			i++
+		} else if i = elem.decodePartitions(d, b, i, version, slabs, topicsLeft-j); i < 0 {
+			return d.InElement(i, "Topics", j)
+		}
+
+		if codec.NoTags(b, i) {
+			i++ // skip the tag count, 0
+		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
@@ -260,10 +286,12 @@ func (m *AssignReplicasToDirsRequestDirectoryData) decode(d *codec.Decoder, b []
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-func (m *AssignReplicasToDirsRequestTopicData) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendUUID(b, &m.TopicId)
-
+// encodePartitions is for an array that has elements.
+func (m *AssignReplicasToDirsRequestTopicData) encodePartitions(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Partitions))
+	if e.Failed() {
+		return b
+	}
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.AppendInt32(b, elem.PartitionIndex)
@@ -274,17 +302,12 @@ func (m *AssignReplicasToDirsRequestTopicData) encode(e *codec.Encoder, b []byte
 		}
 	}
 
-	return e.UnknownTags(b, m.UnknownTags)
+	return b
 }
 
-func (m *AssignReplicasToDirsRequestTopicData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *assignReplicasToDirsRequestSlabs, remaining int) int {
-	if len(b)-i < 16 {
-		return d.ShortRun(b, i, "TopicId:16")
-	}
-	m.TopicId = codec.RunAt(b, i, 16).UUID(0)
-	i += 16
-
-	i = codec.SparseArray(d, b, i, codec.Compact, 5, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
+// decodePartitions is for an array that has elements.
+func (m *AssignReplicasToDirsRequestTopicData) decodePartitions(d *codec.Decoder, b []byte, i int, version int16, slabs *assignReplicasToDirsRequestSlabs, remaining int) int {
+	i = codec.InnerArray(d, b, i, codec.Compact, 5, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 4 {
@@ -300,5 +323,5 @@ func (m *AssignReplicasToDirsRequestTopicData) decode(d *codec.Decoder, b []byte
 		}
 	}
 
-	return d.UnknownTags(b, i, &m.UnknownTags)
+	return i
 }

@@ -370,8 +370,31 @@ func (m *DescribeConfigsResponseResult) encodeClassic(e *codec.Encoder, b []byte
 	if e.Failed() {
 		return b
 	}
-	for j := range m.Configs {
-		if b = m.Configs[j].encodeClassic(e, b, version); e.Failed() {
+	for j, list := 0, m.Configs; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.ClassicStringLen(b, len(elem.Name), "Name"), elem.Name...)
+		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value)
+
+		b = codec.Extend(b, 3)
+		p := codec.LastRun(b, 3)
+		p.PutBool(0, elem.ReadOnly)
+		p.PutInt8(1, elem.ConfigSource)
+		p.PutBool(2, elem.IsSensitive)
+
+		if len(elem.Synonyms) == 0 {
+			b = codec.AppendNoElements(b, codec.Classic, elem.Synonyms == nil)
+		} else if b = elem.encodeSynonymsClassic(e, b, version); e.Failed() {
+			return e.InElement(b, "Configs", j)
+		}
+
+		if version >= 3 {
+			b = codec.AppendInt8(b, elem.ConfigType)
+			b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(elem.Documentation), "Documentation"), elem.Documentation)
+		}
+		if !elem.UnknownTags.IsEmpty() {
+			return e.InElement(e.NotFlexible(), "Configs", j)
+		}
+		if e.Failed() {
 			return e.InElement(b, "Configs", j)
 		}
 	}
@@ -402,8 +425,38 @@ func (m *DescribeConfigsResponseResult) decodeClassic(d *codec.Decoder, b []byte
 
 	i = codec.InnerArray(d, b, i, codec.Classic, 11, &m.Configs, &slabs.ResourceResult, remaining, "Configs")
 	configsLeft := codec.Groups(remaining, len(m.Configs))
-	for j := range m.Configs {
-		if i = m.Configs[j].decodeClassic(d, b, i, version, slabs, configsLeft-j); i < 0 {
+	for j, list := 0, m.Configs; j < len(list); j++ {
+		elem := &list[j]
+		i = d.ClassicString(b, i, &elem.Name, "Name")
+		i = d.ClassicNullString(b, i, &elem.Value, "Value")
+
+		if i < 0 || len(b)-i < 3 {
+			return d.InElement(d.ShortRun(b, i, "ReadOnly:1 ConfigSource:1 IsSensitive:1"), "Configs", j)
+		}
+		p := codec.RunAt(b, i, 3)
+		elem.ReadOnly = p.Bool(0)
+		elem.ConfigSource = p.Int8(1)
+		elem.IsSensitive = p.Bool(2)
+		i += 3
+
+		if codec.NoElements(b, i, codec.Classic, &elem.Synonyms) {
+			i += 4
+		} else if i = elem.decodeSynonymsClassic(d, b, i, version, slabs, configsLeft-j); i < 0 {
+			return d.InElement(i, "Configs", j)
+		}
+
+		if version >= 3 {
+			if len(b)-i < 1 {
+				return d.InElement(d.ShortRun(b, i, "ConfigType:1"), "Configs", j)
+			}
+			elem.ConfigType = codec.RunAt(b, i, 1).Int8(0)
+			i++
+
+			i = d.ClassicNullString(b, i, &elem.Documentation, "Documentation")
+		} else {
+			elem.Documentation = kwire.StringOf("")
+		}
+		if i < 0 {
 			return d.InElement(i, "Configs", j)
 		}
 	}
@@ -422,8 +475,28 @@ func (m *DescribeConfigsResponseResult) encodeFlexible(e *codec.Encoder, b []byt
 	if e.Failed() {
 		return b
 	}
-	for j := range m.Configs {
-		if b = m.Configs[j].encodeFlexible(e, b, version); e.Failed() {
+	for j, list := 0, m.Configs; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Value), "Value"), elem.Value)
+
+		b = codec.Extend(b, 4)
+		p := codec.LastRun(b, 4)
+		p.PutBool(0, elem.ReadOnly)
+		p.PutInt8(1, elem.ConfigSource)
+		p.PutBool(2, elem.IsSensitive)
+
+		p.PutNoElements(3, codec.Compact, elem.Synonyms == nil)
+		if len(elem.Synonyms) != 0 {
+			if b = elem.encodeSynonymsFlexible(e, b[:len(b)-1], version); e.Failed() {
+				return e.InElement(b, "Configs", j)
+			}
+		}
+
+		b = codec.AppendInt8(b, elem.ConfigType)
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.Documentation), "Documentation"), elem.Documentation)
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
 			return e.InElement(b, "Configs", j)
 		}
 	}
@@ -451,8 +524,36 @@ func (m *DescribeConfigsResponseResult) decodeFlexible(d *codec.Decoder, b []byt
 
 	i = codec.InnerArray(d, b, i, codec.Compact, 9, &m.Configs, &slabs.ResourceResult, remaining, "Configs")
 	configsLeft := codec.Groups(remaining, len(m.Configs))
-	for j := range m.Configs {
-		if i = m.Configs[j].decodeFlexible(d, b, i, version, slabs, configsLeft-j); i < 0 {
+	for j, list := 0, m.Configs; j < len(list); j++ {
+		elem := &list[j]
+		i = d.CompactString(b, i, &elem.Name, "Name")
+		i = d.CompactNullString(b, i, &elem.Value, "Value")
+
+		if i < 0 || len(b)-i < 3 {
+			return d.InElement(d.ShortRun(b, i, "ReadOnly:1 ConfigSource:1 IsSensitive:1"), "Configs", j)
+		}
+		p := codec.RunAt(b, i, 3)
+		elem.ReadOnly = p.Bool(0)
+		elem.ConfigSource = p.Int8(1)
+		elem.IsSensitive = p.Bool(2)
+		i += 3
+
+		if codec.NoElements(b, i, codec.Compact, &elem.Synonyms) {
+			i++
+		} else if i = elem.decodeSynonymsFlexible(d, b, i, version, slabs, configsLeft-j); i < 0 {
+			return d.InElement(i, "Configs", j)
+		}
+
+		if len(b)-i < 1 {
+			return d.InElement(d.ShortRun(b, i, "ConfigType:1"), "Configs", j)
+		}
+		elem.ConfigType = codec.RunAt(b, i, 1).Int8(0)
+		i++
+
+		i = d.CompactNullString(b, i, &elem.Documentation, "Documentation")
+		if codec.NoTags(b, i) {
+			i++ // skip the tag count, 0
+		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Configs", j)
 		}
 	}
@@ -460,17 +561,8 @@ func (m *DescribeConfigsResponseResult) decodeFlexible(d *codec.Decoder, b []byt
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// encodeClassic is for versions before 4.
-func (m *DescribeConfigsResponseResourceResult) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
-	b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.Value), "Value"), m.Value)
-
-	b = codec.Extend(b, 3)
-	p := codec.LastRun(b, 3)
-	p.PutBool(0, m.ReadOnly)
-	p.PutInt8(1, m.ConfigSource)
-	p.PutBool(2, m.IsSensitive)
-
+// encodeSynonymsClassic is for an array that has elements.
+func (m *DescribeConfigsResponseResourceResult) encodeSynonymsClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendClassicLen(b, len(m.Synonyms))
 	if e.Failed() {
 		return b
@@ -488,30 +580,11 @@ func (m *DescribeConfigsResponseResourceResult) encodeClassic(e *codec.Encoder, 
 		}
 	}
 
-	if version >= 3 {
-		b = codec.AppendInt8(b, m.ConfigType)
-		b = codec.AppendValue(e.ClassicStringLen(b, codec.NullStringLen(m.Documentation), "Documentation"), m.Documentation)
-	}
-	if !m.UnknownTags.IsEmpty() {
-		return e.NotFlexible()
-	}
 	return b
 }
 
-// decodeClassic is for versions before 4.
-func (m *DescribeConfigsResponseResourceResult) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeConfigsResponseSlabs, remaining int) int {
-	i = d.ClassicString(b, i, &m.Name, "Name")
-	i = d.ClassicNullString(b, i, &m.Value, "Value")
-
-	if i < 0 || len(b)-i < 3 {
-		return d.ShortRun(b, i, "ReadOnly:1 ConfigSource:1 IsSensitive:1")
-	}
-	p := codec.RunAt(b, i, 3)
-	m.ReadOnly = p.Bool(0)
-	m.ConfigSource = p.Int8(1)
-	m.IsSensitive = p.Bool(2)
-	i += 3
-
+// decodeSynonymsClassic is for an array that has elements.
+func (m *DescribeConfigsResponseResourceResult) decodeSynonymsClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeConfigsResponseSlabs, remaining int) int {
 	i = codec.InnerArray(d, b, i, codec.Classic, 5, &m.Synonyms, &slabs.Synonym, remaining, "Synonyms")
 	for j, list := 0, m.Synonyms; j < len(list); j++ {
 		elem := &list[j]
@@ -525,32 +598,11 @@ func (m *DescribeConfigsResponseResourceResult) decodeClassic(d *codec.Decoder, 
 		i++
 	}
 
-	if version >= 3 {
-		if i < 0 || len(b)-i < 1 {
-			return d.ShortRun(b, i, "ConfigType:1")
-		}
-		m.ConfigType = codec.RunAt(b, i, 1).Int8(0)
-		i++
-
-		i = d.ClassicNullString(b, i, &m.Documentation, "Documentation")
-	} else {
-		m.Documentation = kwire.StringOf("")
-	}
-
 	return i
 }
 
-// encodeFlexible is for version 4 and later.
-func (m *DescribeConfigsResponseResourceResult) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Value), "Value"), m.Value)
-
-	b = codec.Extend(b, 3)
-	p := codec.LastRun(b, 3)
-	p.PutBool(0, m.ReadOnly)
-	p.PutInt8(1, m.ConfigSource)
-	p.PutBool(2, m.IsSensitive)
-
+// encodeSynonymsFlexible is for an array that has elements.
+func (m *DescribeConfigsResponseResourceResult) encodeSynonymsFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Synonyms))
 	if e.Failed() {
 		return b
@@ -566,26 +618,12 @@ func (m *DescribeConfigsResponseResourceResult) encodeFlexible(e *codec.Encoder,
 		}
 	}
 
-	b = codec.AppendInt8(b, m.ConfigType)
-	b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.Documentation), "Documentation"), m.Documentation)
-	return e.UnknownTags(b, m.UnknownTags)
+	return b
 }
 
-// decodeFlexible is for version 4 and later.
-func (m *DescribeConfigsResponseResourceResult) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeConfigsResponseSlabs, remaining int) int {
-	i = d.CompactString(b, i, &m.Name, "Name")
-	i = d.CompactNullString(b, i, &m.Value, "Value")
-
-	if i < 0 || len(b)-i < 3 {
-		return d.ShortRun(b, i, "ReadOnly:1 ConfigSource:1 IsSensitive:1")
-	}
-	p := codec.RunAt(b, i, 3)
-	m.ReadOnly = p.Bool(0)
-	m.ConfigSource = p.Int8(1)
-	m.IsSensitive = p.Bool(2)
-	i += 3
-
-	i = codec.SparseArray(d, b, i, codec.Compact, 4, &m.Synonyms, &slabs.Synonym, remaining, "Synonyms")
+// decodeSynonymsFlexible is for an array that has elements.
+func (m *DescribeConfigsResponseResourceResult) decodeSynonymsFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeConfigsResponseSlabs, remaining int) int {
+	i = codec.InnerArray(d, b, i, codec.Compact, 4, &m.Synonyms, &slabs.Synonym, remaining, "Synonyms")
 	for j, list := 0, m.Synonyms; j < len(list); j++ {
 		elem := &list[j]
 		i = d.CompactString(b, i, &elem.Name, "Name")
@@ -604,12 +642,5 @@ func (m *DescribeConfigsResponseResourceResult) decodeFlexible(d *codec.Decoder,
 		}
 	}
 
-	if i < 0 || len(b)-i < 1 {
-		return d.ShortRun(b, i, "ConfigType:1")
-	}
-	m.ConfigType = codec.RunAt(b, i, 1).Int8(0)
-	i++
-
-	i = d.CompactNullString(b, i, &m.Documentation, "Documentation")
-	return d.UnknownTags(b, i, &m.UnknownTags)
+	return i
 }

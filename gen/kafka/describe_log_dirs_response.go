@@ -311,8 +311,20 @@ func (m *DescribeLogDirsResponseResult) encodeClassic(e *codec.Encoder, b []byte
 	if e.Failed() {
 		return b
 	}
-	for j := range m.Topics {
-		if b = m.Topics[j].encodeClassic(e, b, version); e.Failed() {
+	for j, list := 0, m.Topics; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.ClassicStringLen(b, len(elem.Name), "Name"), elem.Name...)
+
+		if len(elem.Partitions) == 0 {
+			b = codec.AppendNoElements(b, codec.Classic, elem.Partitions == nil)
+		} else if b = elem.encodePartitionsClassic(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
+		}
+
+		if !elem.UnknownTags.IsEmpty() {
+			return e.InElement(e.NotFlexible(), "Topics", j)
+		}
+		if e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
@@ -335,8 +347,13 @@ func (m *DescribeLogDirsResponseResult) decodeClassic(d *codec.Decoder, b []byte
 
 	i = codec.InnerArray(d, b, i, codec.Classic, 6, &m.Topics, &slabs.Topic, remaining, "Topics")
 	topicsLeft := codec.Groups(remaining, len(m.Topics))
-	for j := range m.Topics {
-		if i = m.Topics[j].decodeClassic(d, b, i, version, slabs, topicsLeft-j); i < 0 {
+	for j, list := 0, m.Topics; j < len(list); j++ {
+		elem := &list[j]
+		i = d.ClassicString(b, i, &elem.Name, "Name")
+
+		if codec.NoElements(b, i, codec.Classic, &elem.Partitions) {
+			i += 4
+		} else if i = elem.decodePartitionsClassic(d, b, i, version, slabs, topicsLeft-j); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
@@ -355,8 +372,18 @@ func (m *DescribeLogDirsResponseResult) encodeFlexible(e *codec.Encoder, b []byt
 	if e.Failed() {
 		return b
 	}
-	for j := range m.Topics {
-		if b = m.Topics[j].encodeFlexible(e, b, version); e.Failed() {
+	for j, list := 0, m.Topics; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
+
+		if len(elem.Partitions) == 0 {
+			b = codec.AppendNoElements(b, codec.Compact, elem.Partitions == nil)
+		} else if b = elem.encodePartitionsFlexible(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
+		}
+
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
@@ -386,8 +413,19 @@ func (m *DescribeLogDirsResponseResult) decodeFlexible(d *codec.Decoder, b []byt
 
 	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.Topics, &slabs.Topic, remaining, "Topics")
 	topicsLeft := codec.Groups(remaining, len(m.Topics))
-	for j := range m.Topics {
-		if i = m.Topics[j].decodeFlexible(d, b, i, version, slabs, topicsLeft-j); i < 0 {
+	for j, list := 0, m.Topics; j < len(list); j++ {
+		elem := &list[j]
+		i = d.CompactString(b, i, &elem.Name, "Name")
+
+		if codec.NoElements(b, i, codec.Compact, &elem.Partitions) {
+			i++
+		} else if i = elem.decodePartitionsFlexible(d, b, i, version, slabs, topicsLeft-j); i < 0 {
+			return d.InElement(i, "Topics", j)
+		}
+
+		if codec.NoTags(b, i) {
+			i++ // skip the tag count, 0
+		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
@@ -416,10 +454,8 @@ func (m *DescribeLogDirsResponseResult) decodeFlexible(d *codec.Decoder, b []byt
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// encodeClassic is for versions before 2.
-func (m *DescribeLogDirsResponseTopic) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(e.ClassicStringLen(b, len(m.Name), "Name"), m.Name...)
-
+// encodePartitionsClassic is for an array that has elements.
+func (m *DescribeLogDirsResponseTopic) encodePartitionsClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendClassicLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -438,16 +474,11 @@ func (m *DescribeLogDirsResponseTopic) encodeClassic(e *codec.Encoder, b []byte,
 		}
 	}
 
-	if !m.UnknownTags.IsEmpty() {
-		return e.NotFlexible()
-	}
 	return b
 }
 
-// decodeClassic is for versions before 2.
-func (m *DescribeLogDirsResponseTopic) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsResponseSlabs, remaining int) int {
-	i = d.ClassicString(b, i, &m.Name, "Name")
-
+// decodePartitionsClassic is for an array that has elements.
+func (m *DescribeLogDirsResponseTopic) decodePartitionsClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsResponseSlabs, remaining int) int {
 	i = codec.InnerArray(d, b, i, codec.Classic, 21, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
@@ -465,10 +496,8 @@ func (m *DescribeLogDirsResponseTopic) decodeClassic(d *codec.Decoder, b []byte,
 	return i
 }
 
-// encodeFlexible is for version 2 and later.
-func (m *DescribeLogDirsResponseTopic) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
-
+// encodePartitionsFlexible is for an array that has elements.
+func (m *DescribeLogDirsResponseTopic) encodePartitionsFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -489,14 +518,12 @@ func (m *DescribeLogDirsResponseTopic) encodeFlexible(e *codec.Encoder, b []byte
 		}
 	}
 
-	return e.UnknownTags(b, m.UnknownTags)
+	return b
 }
 
-// decodeFlexible is for version 2 and later.
-func (m *DescribeLogDirsResponseTopic) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsResponseSlabs, remaining int) int {
-	i = d.CompactString(b, i, &m.Name, "Name")
-
-	i = codec.SparseArray(d, b, i, codec.Compact, 22, &m.Partitions, &slabs.Partition, remaining, "Partitions")
+// decodePartitionsFlexible is for an array that has elements.
+func (m *DescribeLogDirsResponseTopic) decodePartitionsFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *describeLogDirsResponseSlabs, remaining int) int {
+	i = codec.InnerArray(d, b, i, codec.Compact, 22, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 21 {
@@ -516,5 +543,5 @@ func (m *DescribeLogDirsResponseTopic) decodeFlexible(d *codec.Decoder, b []byte
 		}
 	}
 
-	return d.UnknownTags(b, i, &m.UnknownTags)
+	return i
 }

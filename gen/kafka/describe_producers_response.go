@@ -263,8 +263,23 @@ func (m *DescribeProducersResponseTopicResponse) encode(e *codec.Encoder, b []by
 	if e.Failed() {
 		return b
 	}
-	for j := range m.Partitions {
-		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		b = codec.Extend(b, 6)
+		p := codec.LastRun(b, 6)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutErrorCode(4, elem.ErrorCode)
+
+		b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
+
+		if len(elem.ActiveProducers) == 0 {
+			b = codec.AppendNoElements(b, codec.Compact, elem.ActiveProducers == nil)
+		} else if b = elem.encodeActiveProducers(e, b, version); e.Failed() {
+			return e.InElement(b, "Partitions", j)
+		}
+
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
@@ -277,8 +292,27 @@ func (m *DescribeProducersResponseTopicResponse) decode(d *codec.Decoder, b []by
 
 	i = codec.InnerArray(d, b, i, codec.Compact, 9, &m.Partitions, &slabs.PartitionResponse, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
-	for j := range m.Partitions {
-		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		if len(b)-i < 6 {
+			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2"), "Partitions", j)
+		}
+		p := codec.RunAt(b, i, 6)
+		elem.PartitionIndex = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
+		i += 6
+
+		i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
+
+		if codec.NoElements(b, i, codec.Compact, &elem.ActiveProducers) {
+			i++
+		} else if i = elem.decodeActiveProducers(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+			return d.InElement(i, "Partitions", j)
+		}
+
+		if codec.NoTags(b, i) {
+			i++ // skip the tag count, 0
+		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
@@ -286,14 +320,8 @@ func (m *DescribeProducersResponseTopicResponse) decode(d *codec.Decoder, b []by
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-func (m *DescribeProducersResponsePartitionResponse) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.Extend(b, 6)
-	p := codec.LastRun(b, 6)
-	p.PutInt32(0, m.PartitionIndex)
-	p.PutErrorCode(4, m.ErrorCode)
-
-	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
-
+// encodeActiveProducers is for an array that has elements.
+func (m *DescribeProducersResponsePartitionResponse) encodeActiveProducers(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.ActiveProducers))
 	if e.Failed() {
 		return b
@@ -316,21 +344,12 @@ func (m *DescribeProducersResponsePartitionResponse) encode(e *codec.Encoder, b 
 		}
 	}
 
-	return e.UnknownTags(b, m.UnknownTags)
+	return b
 }
 
-func (m *DescribeProducersResponsePartitionResponse) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeProducersResponseSlabs, remaining int) int {
-	if len(b)-i < 6 {
-		return d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2")
-	}
-	p := codec.RunAt(b, i, 6)
-	m.PartitionIndex = p.Int32(0)
-	m.ErrorCode = p.ErrorCode(4)
-	i += 6
-
-	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-
-	i = codec.SparseArray(d, b, i, codec.Compact, 37, &m.ActiveProducers, &slabs.ProducerState, remaining, "ActiveProducers")
+// decodeActiveProducers is for an array that has elements.
+func (m *DescribeProducersResponsePartitionResponse) decodeActiveProducers(d *codec.Decoder, b []byte, i int, version int16, slabs *describeProducersResponseSlabs, remaining int) int {
+	i = codec.InnerArray(d, b, i, codec.Compact, 37, &m.ActiveProducers, &slabs.ProducerState, remaining, "ActiveProducers")
 	for j, list := 0, m.ActiveProducers; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 36 {
@@ -352,5 +371,5 @@ func (m *DescribeProducersResponsePartitionResponse) decode(d *codec.Decoder, b 
 		}
 	}
 
-	return d.UnknownTags(b, i, &m.UnknownTags)
+	return i
 }

@@ -272,8 +272,19 @@ func (m *DescribeShareGroupOffsetsResponseGroup) encode(e *codec.Encoder, b []by
 	if e.Failed() {
 		return b
 	}
-	for j := range m.Topics {
-		if b = m.Topics[j].encode(e, b, version); e.Failed() {
+	for j, list := 0, m.Topics; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.CompactStringLen(b, len(elem.TopicName), "TopicName"), elem.TopicName...)
+		b = codec.AppendUUID(b, &elem.TopicId)
+
+		if len(elem.Partitions) == 0 {
+			b = codec.AppendNoElements(b, codec.Compact, elem.Partitions == nil)
+		} else if b = elem.encodePartitions(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
+		}
+
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
@@ -288,8 +299,25 @@ func (m *DescribeShareGroupOffsetsResponseGroup) decode(d *codec.Decoder, b []by
 
 	i = codec.InnerArray(d, b, i, codec.Compact, 19, &m.Topics, &slabs.Topic, remaining, "Topics")
 	topicsLeft := codec.Groups(remaining, len(m.Topics))
-	for j := range m.Topics {
-		if i = m.Topics[j].decode(d, b, i, version, slabs, topicsLeft-j); i < 0 {
+	for j, list := 0, m.Topics; j < len(list); j++ {
+		elem := &list[j]
+		i = d.CompactString(b, i, &elem.TopicName, "TopicName")
+
+		if i < 0 || len(b)-i < 16 {
+			return d.InElement(d.ShortRun(b, i, "TopicId:16"), "Topics", j)
+		}
+		elem.TopicId = codec.RunAt(b, i, 16).UUID(0)
+		i += 16
+
+		if codec.NoElements(b, i, codec.Compact, &elem.Partitions) {
+			i++
+		} else if i = elem.decodePartitions(d, b, i, version, slabs, topicsLeft-j); i < 0 {
+			return d.InElement(i, "Topics", j)
+		}
+
+		if codec.NoTags(b, i) {
+			i++ // skip the tag count, 0
+		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
@@ -304,10 +332,8 @@ func (m *DescribeShareGroupOffsetsResponseGroup) decode(d *codec.Decoder, b []by
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-func (m *DescribeShareGroupOffsetsResponseTopic) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(e.CompactStringLen(b, len(m.TopicName), "TopicName"), m.TopicName...)
-	b = codec.AppendUUID(b, &m.TopicId)
-
+// encodePartitions is for an array that has elements.
+func (m *DescribeShareGroupOffsetsResponseTopic) encodePartitions(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -331,19 +357,12 @@ func (m *DescribeShareGroupOffsetsResponseTopic) encode(e *codec.Encoder, b []by
 		}
 	}
 
-	return e.UnknownTags(b, m.UnknownTags)
+	return b
 }
 
-func (m *DescribeShareGroupOffsetsResponseTopic) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeShareGroupOffsetsResponseSlabs, remaining int) int {
-	i = d.CompactString(b, i, &m.TopicName, "TopicName")
-
-	if i < 0 || len(b)-i < 16 {
-		return d.ShortRun(b, i, "TopicId:16")
-	}
-	m.TopicId = codec.RunAt(b, i, 16).UUID(0)
-	i += 16
-
-	i = codec.SparseArray(d, b, i, codec.Compact, 20, &m.Partitions, &slabs.Partition, remaining, "Partitions")
+// decodePartitions is for an array that has elements.
+func (m *DescribeShareGroupOffsetsResponseTopic) decodePartitions(d *codec.Decoder, b []byte, i int, version int16, slabs *describeShareGroupOffsetsResponseSlabs, remaining int) int {
+	i = codec.InnerArray(d, b, i, codec.Compact, 20, &m.Partitions, &slabs.Partition, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
@@ -379,5 +398,5 @@ func (m *DescribeShareGroupOffsetsResponseTopic) decode(d *codec.Decoder, b []by
 		}
 	}
 
-	return d.UnknownTags(b, i, &m.UnknownTags)
+	return i
 }

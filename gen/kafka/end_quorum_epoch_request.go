@@ -366,9 +366,17 @@ func (m *EndQuorumEpochRequestTopicData) encodeClassic(e *codec.Encoder, b []byt
 	if e.Failed() {
 		return b
 	}
-	for j := range m.Partitions {
-		if b = m.Partitions[j].encodeClassic(e, b, version); e.Failed() {
-			return e.InElement(b, "Partitions", j)
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		b = codec.Extend(b, 12)
+		p := codec.LastRun(b, 12)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutInt32(4, elem.LeaderId)
+		p.PutInt32(8, elem.LeaderEpoch)
+
+		b = codec.AppendClassicInt32s(b, elem.PreferredSuccessors)
+		if !elem.UnknownTags.IsEmpty() {
+			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
 
@@ -384,8 +392,19 @@ func (m *EndQuorumEpochRequestTopicData) decodeClassic(d *codec.Decoder, b []byt
 
 	i = codec.InnerArray(d, b, i, codec.Classic, 16, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
-	for j := range m.Partitions {
-		if i = m.Partitions[j].decodeClassic(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		if len(b)-i < 12 {
+			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 LeaderId:4 LeaderEpoch:4"), "Partitions", j)
+		}
+		p := codec.RunAt(b, i, 12)
+		elem.PartitionIndex = p.Int32(0)
+		elem.LeaderId = p.Int32(4)
+		elem.LeaderEpoch = p.Int32(8)
+		i += 12
+
+		i = d.ClassicInt32s(b, i, &elem.PreferredSuccessors, &slabs.int32s, partitionsLeft-j, "PreferredSuccessors")
+		if i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
@@ -401,8 +420,24 @@ func (m *EndQuorumEpochRequestTopicData) encodeFlexible(e *codec.Encoder, b []by
 	if e.Failed() {
 		return b
 	}
-	for j := range m.Partitions {
-		if b = m.Partitions[j].encodeFlexible(e, b, version); e.Failed() {
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		b = codec.Extend(b, 13)
+		p := codec.LastRun(b, 13)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutInt32(4, elem.LeaderId)
+		p.PutInt32(8, elem.LeaderEpoch)
+
+		p.PutNoElements(12, codec.Compact, elem.PreferredCandidates == nil)
+		if len(elem.PreferredCandidates) != 0 {
+			if b = elem.encodePreferredCandidatesFlexible(e, b[:len(b)-1], version); e.Failed() {
+				return e.InElement(b, "Partitions", j)
+			}
+		}
+
+		if elem.UnknownTags.IsEmpty() {
+			b = append(b, 0) // no tagged fields
+		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
@@ -416,8 +451,26 @@ func (m *EndQuorumEpochRequestTopicData) decodeFlexible(d *codec.Decoder, b []by
 
 	i = codec.InnerArray(d, b, i, codec.Compact, 14, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
-	for j := range m.Partitions {
-		if i = m.Partitions[j].decodeFlexible(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		if len(b)-i < 12 {
+			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 LeaderId:4 LeaderEpoch:4"), "Partitions", j)
+		}
+		p := codec.RunAt(b, i, 12)
+		elem.PartitionIndex = p.Int32(0)
+		elem.LeaderId = p.Int32(4)
+		elem.LeaderEpoch = p.Int32(8)
+		i += 12
+
+		if codec.NoElements(b, i, codec.Compact, &elem.PreferredCandidates) {
+			i++
+		} else if i = elem.decodePreferredCandidatesFlexible(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+			return d.InElement(i, "Partitions", j)
+		}
+
+		if codec.NoTags(b, i) {
+			i++ // skip the tag count, 0
+		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
@@ -425,45 +478,12 @@ func (m *EndQuorumEpochRequestTopicData) decodeFlexible(d *codec.Decoder, b []by
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// encodeClassic is for versions before 1.
-func (m *EndQuorumEpochRequestPartitionData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.Extend(b, 12)
-	p := codec.LastRun(b, 12)
-	p.PutInt32(0, m.PartitionIndex)
-	p.PutInt32(4, m.LeaderId)
-	p.PutInt32(8, m.LeaderEpoch)
-
-	b = codec.AppendClassicInt32s(b, m.PreferredSuccessors)
-	if !m.UnknownTags.IsEmpty() {
-		return e.NotFlexible()
-	}
-	return b
-}
-
-// decodeClassic is for versions before 1.
-func (m *EndQuorumEpochRequestPartitionData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochRequestSlabs, remaining int) int {
-	if len(b)-i < 12 {
-		return d.ShortRun(b, i, "PartitionIndex:4 LeaderId:4 LeaderEpoch:4")
-	}
-	p := codec.RunAt(b, i, 12)
-	m.PartitionIndex = p.Int32(0)
-	m.LeaderId = p.Int32(4)
-	m.LeaderEpoch = p.Int32(8)
-	i += 12
-
-	i = d.ClassicInt32s(b, i, &m.PreferredSuccessors, &slabs.int32s, remaining, "PreferredSuccessors")
-	return i
-}
-
-// encodeFlexible is for version 1 and later.
-func (m *EndQuorumEpochRequestPartitionData) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.Extend(b, 12)
-	p := codec.LastRun(b, 12)
-	p.PutInt32(0, m.PartitionIndex)
-	p.PutInt32(4, m.LeaderId)
-	p.PutInt32(8, m.LeaderEpoch)
-
+// encodePreferredCandidatesFlexible is for an array that has elements.
+func (m *EndQuorumEpochRequestPartitionData) encodePreferredCandidatesFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.PreferredCandidates))
+	if e.Failed() {
+		return b
+	}
 	for j, list := 0, m.PreferredCandidates; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 20)
@@ -478,21 +498,12 @@ func (m *EndQuorumEpochRequestPartitionData) encodeFlexible(e *codec.Encoder, b 
 		}
 	}
 
-	return e.UnknownTags(b, m.UnknownTags)
+	return b
 }
 
-// decodeFlexible is for version 1 and later.
-func (m *EndQuorumEpochRequestPartitionData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochRequestSlabs, remaining int) int {
-	if len(b)-i < 12 {
-		return d.ShortRun(b, i, "PartitionIndex:4 LeaderId:4 LeaderEpoch:4")
-	}
-	p := codec.RunAt(b, i, 12)
-	m.PartitionIndex = p.Int32(0)
-	m.LeaderId = p.Int32(4)
-	m.LeaderEpoch = p.Int32(8)
-	i += 12
-
-	i = codec.SparseArray(d, b, i, codec.Compact, 21, &m.PreferredCandidates, &slabs.ReplicaInfo, remaining, "PreferredCandidates")
+// decodePreferredCandidatesFlexible is for an array that has elements.
+func (m *EndQuorumEpochRequestPartitionData) decodePreferredCandidatesFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *endQuorumEpochRequestSlabs, remaining int) int {
+	i = codec.InnerArray(d, b, i, codec.Compact, 21, &m.PreferredCandidates, &slabs.ReplicaInfo, remaining, "PreferredCandidates")
 	for j, list := 0, m.PreferredCandidates; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 20 {
@@ -510,5 +521,5 @@ func (m *EndQuorumEpochRequestPartitionData) decodeFlexible(d *codec.Decoder, b 
 		}
 	}
 
-	return d.UnknownTags(b, i, &m.UnknownTags)
+	return i
 }

@@ -698,9 +698,43 @@ func (m *FetchResponseFetchableTopicResponse) encodeClassic(e *codec.Encoder, b 
 	if e.Failed() {
 		return b
 	}
-	for j := range m.Partitions {
-		if b = m.Partitions[j].encodeClassic(e, b, version); e.Failed() {
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		b = codec.Extend(b, 22)
+		p := codec.LastRun(b, 22)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutErrorCode(4, elem.ErrorCode)
+		p.PutInt64(6, elem.HighWatermark)
+		p.PutInt64(14, elem.LastStableOffset)
+
+		if version >= 5 {
+			b = codec.AppendInt64(b, elem.LogStartOffset)
+		}
+		if elem.DivergingEpoch != nil && !elem.DivergingEpoch.isDefault() {
+			return e.InElement(e.NotInVersion("DivergingEpoch"), "Partitions", j)
+		}
+		if elem.CurrentLeader != nil && !elem.CurrentLeader.isDefault() {
+			return e.InElement(e.NotInVersion("CurrentLeader"), "Partitions", j)
+		}
+		if elem.SnapshotId != nil && !elem.SnapshotId.isDefault() {
+			return e.InElement(e.NotInVersion("SnapshotId"), "Partitions", j)
+		}
+
+		if len(elem.AbortedTransactions) == 0 {
+			b = codec.AppendNoElements(b, codec.Classic|codec.Nullable, elem.AbortedTransactions == nil)
+		} else if b = elem.encodeAbortedTransactionsClassic(e, b, version); e.Failed() {
 			return e.InElement(b, "Partitions", j)
+		}
+
+		if version >= 11 {
+			b = codec.AppendInt32(b, elem.PreferredReadReplica)
+		} else if elem.PreferredReadReplica != -1 {
+			return e.InElement(e.NotInVersionWithDefault("PreferredReadReplica", "-1"), "Partitions", j)
+		}
+		b = codec.AppendClassicLen(b, codec.NullableLen(elem.Records))
+		b = e.Content(b, elem.Records)
+		if !elem.UnknownTags.IsEmpty() {
+			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
 
@@ -716,8 +750,46 @@ func (m *FetchResponseFetchableTopicResponse) decodeClassic(d *codec.Decoder, b 
 
 	i = codec.InnerArray(d, b, i, codec.Classic, 30, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
-	for j := range m.Partitions {
-		if i = m.Partitions[j].decodeClassic(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		if len(b)-i < 22 {
+			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2 HighWatermark:8 LastStableOffset:8"), "Partitions", j)
+		}
+		p := codec.RunAt(b, i, 22)
+		elem.PartitionIndex = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
+		elem.HighWatermark = p.Int64(6)
+		elem.LastStableOffset = p.Int64(14)
+		i += 22
+
+		if version >= 5 {
+			if len(b)-i < 8 {
+				return d.InElement(d.ShortRun(b, i, "LogStartOffset:8"), "Partitions", j)
+			}
+			elem.LogStartOffset = codec.RunAt(b, i, 8).Int64(0)
+			i += 8
+		} else {
+			elem.LogStartOffset = -1
+		}
+
+		if codec.NoElements(b, i, codec.Classic|codec.Nullable, &elem.AbortedTransactions) {
+			i += 4
+		} else if i = elem.decodeAbortedTransactionsClassic(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+			return d.InElement(i, "Partitions", j)
+		}
+
+		if version >= 11 {
+			if len(b)-i < 4 {
+				return d.InElement(d.ShortRun(b, i, "PreferredReadReplica:4"), "Partitions", j)
+			}
+			elem.PreferredReadReplica = codec.RunAt(b, i, 4).Int32(0)
+			i += 4
+		} else {
+			elem.PreferredReadReplica = -1
+		}
+
+		i = d.ClassicBytes(b, i, codec.Classic|codec.Nullable, &elem.Records, "Records")
+		if i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
@@ -737,9 +809,33 @@ func (m *FetchResponseFetchableTopicResponse) encodeFlexible(e *codec.Encoder, b
 	if e.Failed() {
 		return b
 	}
-	for j := range m.Partitions {
-		if b = m.Partitions[j].encodeFlexible(e, b, version); e.Failed() {
-			return e.InElement(b, "Partitions", j)
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		b = codec.Extend(b, 31)
+		p := codec.LastRun(b, 31)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutErrorCode(4, elem.ErrorCode)
+		p.PutInt64(6, elem.HighWatermark)
+		p.PutInt64(14, elem.LastStableOffset)
+		p.PutInt64(22, elem.LogStartOffset)
+
+		p.PutNoElements(30, codec.Compact|codec.Nullable, elem.AbortedTransactions == nil)
+		if len(elem.AbortedTransactions) != 0 {
+			if b = elem.encodeAbortedTransactionsFlexible(e, b[:len(b)-1], version); e.Failed() {
+				return e.InElement(b, "Partitions", j)
+			}
+		}
+
+		b = codec.AppendInt32(b, elem.PreferredReadReplica)
+		b = e.CompactBytes(b, codec.Compact|codec.Nullable, elem.Records)
+
+		if elem.DivergingEpoch != nil || elem.CurrentLeader != nil || elem.SnapshotId != nil || !elem.UnknownTags.IsEmpty() {
+			b = elem.encodeTags(e, b, version)
+			if e.Failed() {
+				return e.InElement(b, "Partitions", j)
+			}
+		} else {
+			b = append(b, 0) // no tagged fields
 		}
 	}
 
@@ -760,8 +856,36 @@ func (m *FetchResponseFetchableTopicResponse) decodeFlexible(d *codec.Decoder, b
 
 	i = codec.InnerArray(d, b, i, codec.Compact, 37, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
-	for j := range m.Partitions {
-		if i = m.Partitions[j].decodeFlexible(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		if len(b)-i < 30 {
+			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2 HighWatermark:8 LastStableOffset:8 LogStartOffset:8"), "Partitions", j)
+		}
+		p := codec.RunAt(b, i, 30)
+		elem.PartitionIndex = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
+		elem.HighWatermark = p.Int64(6)
+		elem.LastStableOffset = p.Int64(14)
+		elem.LogStartOffset = p.Int64(22)
+		i += 30
+
+		if codec.NoElements(b, i, codec.Compact|codec.Nullable, &elem.AbortedTransactions) {
+			i++
+		} else if i = elem.decodeAbortedTransactionsFlexible(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+			return d.InElement(i, "Partitions", j)
+		}
+
+		if len(b)-i < 4 {
+			return d.InElement(d.ShortRun(b, i, "PreferredReadReplica:4"), "Partitions", j)
+		}
+		elem.PreferredReadReplica = codec.RunAt(b, i, 4).Int32(0)
+		i += 4
+
+		i = d.CompactBytes(b, i, codec.Compact|codec.Nullable, &elem.Records, "Records")
+
+		if codec.NoTags(b, i) {
+			i++ // skip the tag count, 0
+		} else if i = elem.decodeTags(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
@@ -769,29 +893,12 @@ func (m *FetchResponseFetchableTopicResponse) decodeFlexible(d *codec.Decoder, b
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// encodeClassic is for versions before 12.
-func (m *FetchResponsePartitionData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.Extend(b, 22)
-	p := codec.LastRun(b, 22)
-	p.PutInt32(0, m.PartitionIndex)
-	p.PutErrorCode(4, m.ErrorCode)
-	p.PutInt64(6, m.HighWatermark)
-	p.PutInt64(14, m.LastStableOffset)
-
-	if version >= 5 {
-		b = codec.AppendInt64(b, m.LogStartOffset)
-	}
-	if m.DivergingEpoch != nil && !m.DivergingEpoch.isDefault() {
-		return e.NotInVersion("DivergingEpoch")
-	}
-	if m.CurrentLeader != nil && !m.CurrentLeader.isDefault() {
-		return e.NotInVersion("CurrentLeader")
-	}
-	if m.SnapshotId != nil && !m.SnapshotId.isDefault() {
-		return e.NotInVersion("SnapshotId")
-	}
-
+// encodeAbortedTransactionsClassic is for an array that has elements.
+func (m *FetchResponsePartitionData) encodeAbortedTransactionsClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendClassicLen(b, codec.NullableLen(m.AbortedTransactions))
+	if e.Failed() {
+		return b
+	}
 	for j, list := 0, m.AbortedTransactions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 16)
@@ -804,41 +911,11 @@ func (m *FetchResponsePartitionData) encodeClassic(e *codec.Encoder, b []byte, v
 		}
 	}
 
-	if version >= 11 {
-		b = codec.AppendInt32(b, m.PreferredReadReplica)
-	} else if m.PreferredReadReplica != -1 {
-		return e.NotInVersionWithDefault("PreferredReadReplica", "-1")
-	}
-	b = codec.AppendClassicLen(b, codec.NullableLen(m.Records))
-	b = e.Content(b, m.Records)
-	if !m.UnknownTags.IsEmpty() {
-		return e.NotFlexible()
-	}
 	return b
 }
 
-// decodeClassic is for versions before 12.
-func (m *FetchResponsePartitionData) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, remaining int) int {
-	if len(b)-i < 22 {
-		return d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2 HighWatermark:8 LastStableOffset:8")
-	}
-	p := codec.RunAt(b, i, 22)
-	m.PartitionIndex = p.Int32(0)
-	m.ErrorCode = p.ErrorCode(4)
-	m.HighWatermark = p.Int64(6)
-	m.LastStableOffset = p.Int64(14)
-	i += 22
-
-	if version >= 5 {
-		if len(b)-i < 8 {
-			return d.ShortRun(b, i, "LogStartOffset:8")
-		}
-		m.LogStartOffset = codec.RunAt(b, i, 8).Int64(0)
-		i += 8
-	} else {
-		m.LogStartOffset = -1
-	}
-
+// decodeAbortedTransactionsClassic is for an array that has elements.
+func (m *FetchResponsePartitionData) decodeAbortedTransactionsClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, remaining int) int {
 	i = codec.InnerArray(d, b, i, codec.Classic|codec.Nullable, 16, &m.AbortedTransactions, &slabs.AbortedTransaction, remaining, "AbortedTransactions")
 	for j, list := 0, m.AbortedTransactions; j < len(list); j++ {
 		elem := &list[j]
@@ -851,31 +928,15 @@ func (m *FetchResponsePartitionData) decodeClassic(d *codec.Decoder, b []byte, i
 		i += 16
 	}
 
-	if version >= 11 {
-		if i < 0 || len(b)-i < 4 {
-			return d.ShortRun(b, i, "PreferredReadReplica:4")
-		}
-		m.PreferredReadReplica = codec.RunAt(b, i, 4).Int32(0)
-		i += 4
-	} else {
-		m.PreferredReadReplica = -1
-	}
-
-	i = d.ClassicBytes(b, i, codec.Classic|codec.Nullable, &m.Records, "Records")
 	return i
 }
 
-// encodeFlexible is for version 12 and later.
-func (m *FetchResponsePartitionData) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.Extend(b, 30)
-	p := codec.LastRun(b, 30)
-	p.PutInt32(0, m.PartitionIndex)
-	p.PutErrorCode(4, m.ErrorCode)
-	p.PutInt64(6, m.HighWatermark)
-	p.PutInt64(14, m.LastStableOffset)
-	p.PutInt64(22, m.LogStartOffset)
-
+// encodeAbortedTransactionsFlexible is for an array that has elements.
+func (m *FetchResponsePartitionData) encodeAbortedTransactionsFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.AbortedTransactions))
+	if e.Failed() {
+		return b
+	}
 	for j, list := 0, m.AbortedTransactions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 16)
@@ -890,13 +951,30 @@ func (m *FetchResponsePartitionData) encodeFlexible(e *codec.Encoder, b []byte, 
 		}
 	}
 
-	b = codec.AppendInt32(b, m.PreferredReadReplica)
-	b = e.CompactBytes(b, codec.Compact|codec.Nullable, m.Records)
+	return b
+}
 
-	if m.DivergingEpoch != nil || m.CurrentLeader != nil || m.SnapshotId != nil || !m.UnknownTags.IsEmpty() {
-		return m.encodeTags(e, b, version)
+// decodeAbortedTransactionsFlexible is for an array that has elements.
+func (m *FetchResponsePartitionData) decodeAbortedTransactionsFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, remaining int) int {
+	i = codec.InnerArray(d, b, i, codec.Compact|codec.Nullable, 17, &m.AbortedTransactions, &slabs.AbortedTransaction, remaining, "AbortedTransactions")
+	for j, list := 0, m.AbortedTransactions; j < len(list); j++ {
+		elem := &list[j]
+		if len(b)-i < 16 {
+			return d.InElement(d.ShortRun(b, i, "ProducerId:8 FirstOffset:8"), "AbortedTransactions", j)
+		}
+		p := codec.RunAt(b, i, 16)
+		elem.ProducerId = p.Int64(0)
+		elem.FirstOffset = p.Int64(8)
+		i += 16
+
+		if codec.NoTags(b, i) {
+			i++ // skip the tag count, 0
+		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
+			return d.InElement(i, "AbortedTransactions", j)
+		}
 	}
-	return append(b, 0) // no tagged fields
+
+	return i
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.
@@ -937,51 +1015,6 @@ func (m *FetchResponsePartitionData) encodeTags(e *codec.Encoder, b []byte, vers
 	}
 	// Unknown tags come last, and must be 3 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 3)
-}
-
-// decodeFlexible is for version 12 and later.
-func (m *FetchResponsePartitionData) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, remaining int) int {
-	if len(b)-i < 30 {
-		return d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2 HighWatermark:8 LastStableOffset:8 LogStartOffset:8")
-	}
-	p := codec.RunAt(b, i, 30)
-	m.PartitionIndex = p.Int32(0)
-	m.ErrorCode = p.ErrorCode(4)
-	m.HighWatermark = p.Int64(6)
-	m.LastStableOffset = p.Int64(14)
-	m.LogStartOffset = p.Int64(22)
-	i += 30
-
-	i = codec.SparseArray(d, b, i, codec.Compact|codec.Nullable, 17, &m.AbortedTransactions, &slabs.AbortedTransaction, remaining, "AbortedTransactions")
-	for j, list := 0, m.AbortedTransactions; j < len(list); j++ {
-		elem := &list[j]
-		if len(b)-i < 16 {
-			return d.InElement(d.ShortRun(b, i, "ProducerId:8 FirstOffset:8"), "AbortedTransactions", j)
-		}
-		p := codec.RunAt(b, i, 16)
-		elem.ProducerId = p.Int64(0)
-		elem.FirstOffset = p.Int64(8)
-		i += 16
-
-		if codec.NoTags(b, i) {
-			i++ // skip the tag count, 0
-		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
-			return d.InElement(i, "AbortedTransactions", j)
-		}
-	}
-
-	if i < 0 || len(b)-i < 4 {
-		return d.ShortRun(b, i, "PreferredReadReplica:4")
-	}
-	m.PreferredReadReplica = codec.RunAt(b, i, 4).Int32(0)
-	i += 4
-
-	i = d.CompactBytes(b, i, codec.Compact|codec.Nullable, &m.Records, "Records")
-
-	if codec.NoTags(b, i) {
-		return i + 1 // skip the tag count, 0
-	}
-	return m.decodeTags(d, b, i, version, slabs, remaining)
 }
 
 // decodeTags reads the tagged fields.

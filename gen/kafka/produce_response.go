@@ -545,8 +545,36 @@ func (m *ProduceResponseTopicProduceResponse) encodeClassic(e *codec.Encoder, b 
 	if e.Failed() {
 		return b
 	}
-	for j := range m.PartitionResponses {
-		if b = m.PartitionResponses[j].encodeClassic(e, b, version); e.Failed() {
+	for j, list := 0, m.PartitionResponses; j < len(list); j++ {
+		elem := &list[j]
+		b = codec.Extend(b, 22)
+		p := codec.LastRun(b, 22)
+		p.PutInt32(0, elem.Index)
+		p.PutErrorCode(4, elem.ErrorCode)
+		p.PutInt64(6, elem.BaseOffset)
+		p.PutInt64(14, elem.LogAppendTimeMs)
+
+		if version >= 5 {
+			b = codec.AppendInt64(b, elem.LogStartOffset)
+		}
+
+		if version >= 8 {
+			if len(elem.RecordErrors) == 0 {
+				b = codec.AppendNoElements(b, codec.Classic, elem.RecordErrors == nil)
+			} else if b = elem.encodeRecordErrorsClassic(e, b, version); e.Failed() {
+				return e.InElement(b, "PartitionResponses", j)
+			}
+
+			b = e.ClassicNullString(b, elem.ErrorMessage, "ErrorMessage")
+		}
+
+		if elem.CurrentLeader != nil && !elem.CurrentLeader.isDefault() {
+			return e.InElement(e.NotInVersion("CurrentLeader"), "PartitionResponses", j)
+		}
+		if !elem.UnknownTags.IsEmpty() {
+			return e.InElement(e.NotFlexible(), "PartitionResponses", j)
+		}
+		if e.Failed() {
 			return e.InElement(b, "PartitionResponses", j)
 		}
 	}
@@ -563,8 +591,38 @@ func (m *ProduceResponseTopicProduceResponse) decodeClassic(d *codec.Decoder, b 
 
 	i = codec.InnerArray(d, b, i, codec.Classic, 22, &m.PartitionResponses, &slabs.PartitionProduceResponse, remaining, "PartitionResponses")
 	partitionResponsesLeft := codec.Groups(remaining, len(m.PartitionResponses))
-	for j := range m.PartitionResponses {
-		if i = m.PartitionResponses[j].decodeClassic(d, b, i, version, slabs, partitionResponsesLeft-j); i < 0 {
+	for j, list := 0, m.PartitionResponses; j < len(list); j++ {
+		elem := &list[j]
+		if len(b)-i < 22 {
+			return d.InElement(d.ShortRun(b, i, "Index:4 ErrorCode:2 BaseOffset:8 LogAppendTimeMs:8"), "PartitionResponses", j)
+		}
+		p := codec.RunAt(b, i, 22)
+		elem.Index = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
+		elem.BaseOffset = p.Int64(6)
+		elem.LogAppendTimeMs = p.Int64(14)
+		i += 22
+
+		if version >= 5 {
+			if len(b)-i < 8 {
+				return d.InElement(d.ShortRun(b, i, "LogStartOffset:8"), "PartitionResponses", j)
+			}
+			elem.LogStartOffset = codec.RunAt(b, i, 8).Int64(0)
+			i += 8
+		} else {
+			elem.LogStartOffset = -1
+		}
+
+		if version >= 8 {
+			if codec.NoElements(b, i, codec.Classic, &elem.RecordErrors) {
+				i += 4
+			} else if i = elem.decodeRecordErrorsClassic(d, b, i, version, slabs, partitionResponsesLeft-j); i < 0 {
+				return d.InElement(i, "PartitionResponses", j)
+			}
+
+			i = d.ClassicNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
+		}
+		if i < 0 {
 			return d.InElement(i, "PartitionResponses", j)
 		}
 	}
@@ -584,8 +642,36 @@ func (m *ProduceResponseTopicProduceResponse) encodeFlexible(e *codec.Encoder, b
 	if e.Failed() {
 		return b
 	}
-	for j := range m.PartitionResponses {
-		if b = m.PartitionResponses[j].encodeFlexible(e, b, version); e.Failed() {
+	for j, list := 0, m.PartitionResponses; j < len(list); j++ {
+		elem := &list[j]
+		b = codec.Extend(b, 31)
+		p := codec.LastRun(b, 31)
+		p.PutInt32(0, elem.Index)
+		p.PutErrorCode(4, elem.ErrorCode)
+		p.PutInt64(6, elem.BaseOffset)
+		p.PutInt64(14, elem.LogAppendTimeMs)
+		p.PutInt64(22, elem.LogStartOffset)
+
+		p.PutNoElements(30, codec.Compact, elem.RecordErrors == nil)
+		if len(elem.RecordErrors) != 0 {
+			if b = elem.encodeRecordErrorsFlexible(e, b[:len(b)-1], version); e.Failed() {
+				return e.InElement(b, "PartitionResponses", j)
+			}
+		}
+
+		b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
+		if version <= 9 {
+			if elem.CurrentLeader != nil && !elem.CurrentLeader.isDefault() {
+				return e.InElement(e.NotInVersion("CurrentLeader"), "PartitionResponses", j)
+			}
+		}
+
+		if elem.CurrentLeader != nil || !elem.UnknownTags.IsEmpty() {
+			b = elem.encodeTags(e, b, version)
+		} else {
+			b = append(b, 0) // no tagged fields
+		}
+		if e.Failed() {
 			return e.InElement(b, "PartitionResponses", j)
 		}
 	}
@@ -607,8 +693,30 @@ func (m *ProduceResponseTopicProduceResponse) decodeFlexible(d *codec.Decoder, b
 
 	i = codec.InnerArray(d, b, i, codec.Compact, 33, &m.PartitionResponses, &slabs.PartitionProduceResponse, remaining, "PartitionResponses")
 	partitionResponsesLeft := codec.Groups(remaining, len(m.PartitionResponses))
-	for j := range m.PartitionResponses {
-		if i = m.PartitionResponses[j].decodeFlexible(d, b, i, version, slabs, partitionResponsesLeft-j); i < 0 {
+	for j, list := 0, m.PartitionResponses; j < len(list); j++ {
+		elem := &list[j]
+		if len(b)-i < 30 {
+			return d.InElement(d.ShortRun(b, i, "Index:4 ErrorCode:2 BaseOffset:8 LogAppendTimeMs:8 LogStartOffset:8"), "PartitionResponses", j)
+		}
+		p := codec.RunAt(b, i, 30)
+		elem.Index = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
+		elem.BaseOffset = p.Int64(6)
+		elem.LogAppendTimeMs = p.Int64(14)
+		elem.LogStartOffset = p.Int64(22)
+		i += 30
+
+		if codec.NoElements(b, i, codec.Compact, &elem.RecordErrors) {
+			i++
+		} else if i = elem.decodeRecordErrorsFlexible(d, b, i, version, slabs, partitionResponsesLeft-j); i < 0 {
+			return d.InElement(i, "PartitionResponses", j)
+		}
+
+		i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
+
+		if codec.NoTags(b, i) {
+			i++ // skip the tag count, 0
+		} else if i = elem.decodeTags(d, b, i, version, slabs, partitionResponsesLeft-j); i < 0 {
 			return d.InElement(i, "PartitionResponses", j)
 		}
 	}
@@ -616,100 +724,53 @@ func (m *ProduceResponseTopicProduceResponse) decodeFlexible(d *codec.Decoder, b
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// encodeClassic is for versions before 9.
-func (m *ProduceResponsePartitionProduceResponse) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.Extend(b, 22)
-	p := codec.LastRun(b, 22)
-	p.PutInt32(0, m.Index)
-	p.PutErrorCode(4, m.ErrorCode)
-	p.PutInt64(6, m.BaseOffset)
-	p.PutInt64(14, m.LogAppendTimeMs)
-
-	if version >= 5 {
-		b = codec.AppendInt64(b, m.LogStartOffset)
+// encodeRecordErrorsClassic is for an array that has elements.
+func (m *ProduceResponsePartitionProduceResponse) encodeRecordErrorsClassic(e *codec.Encoder, b []byte, version int16) []byte {
+	b = codec.AppendClassicLen(b, len(m.RecordErrors))
+	if e.Failed() {
+		return b
 	}
-
-	if version >= 8 {
-		b = codec.AppendClassicLen(b, len(m.RecordErrors))
-		for j, list := 0, m.RecordErrors; j < len(list); j++ {
-			elem := &list[j]
-			b = codec.AppendInt32(b, elem.BatchIndex)
-			b = e.ClassicNullString(b, elem.BatchIndexErrorMessage, "BatchIndexErrorMessage")
-			if !elem.UnknownTags.IsEmpty() {
-				return e.InElement(e.NotFlexible(), "RecordErrors", j)
-			}
-			if e.Failed() {
-				return e.InElement(b, "RecordErrors", j)
-			}
+	for j, list := 0, m.RecordErrors; j < len(list); j++ {
+		elem := &list[j]
+		b = codec.AppendInt32(b, elem.BatchIndex)
+		b = e.ClassicNullString(b, elem.BatchIndexErrorMessage, "BatchIndexErrorMessage")
+		if !elem.UnknownTags.IsEmpty() {
+			return e.InElement(e.NotFlexible(), "RecordErrors", j)
 		}
-
-		b = e.ClassicNullString(b, m.ErrorMessage, "ErrorMessage")
+		if e.Failed() {
+			return e.InElement(b, "RecordErrors", j)
+		}
 	}
 
-	if m.CurrentLeader != nil && !m.CurrentLeader.isDefault() {
-		return e.NotInVersion("CurrentLeader")
-	}
-	if !m.UnknownTags.IsEmpty() {
-		return e.NotFlexible()
-	}
 	return b
 }
 
-// decodeClassic is for versions before 9.
-func (m *ProduceResponsePartitionProduceResponse) decodeClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs, remaining int) int {
-	if len(b)-i < 22 {
-		return d.ShortRun(b, i, "Index:4 ErrorCode:2 BaseOffset:8 LogAppendTimeMs:8")
-	}
-	p := codec.RunAt(b, i, 22)
-	m.Index = p.Int32(0)
-	m.ErrorCode = p.ErrorCode(4)
-	m.BaseOffset = p.Int64(6)
-	m.LogAppendTimeMs = p.Int64(14)
-	i += 22
-
-	if version >= 5 {
-		if len(b)-i < 8 {
-			return d.ShortRun(b, i, "LogStartOffset:8")
+// decodeRecordErrorsClassic is for an array that has elements.
+func (m *ProduceResponsePartitionProduceResponse) decodeRecordErrorsClassic(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs, remaining int) int {
+	i = codec.InnerArray(d, b, i, codec.Classic, 6, &m.RecordErrors, &slabs.BatchIndexAndErrorMessage, remaining, "RecordErrors")
+	for j, list := 0, m.RecordErrors; j < len(list); j++ {
+		elem := &list[j]
+		if len(b)-i < 4 {
+			return d.InElement(d.ShortRun(b, i, "BatchIndex:4"), "RecordErrors", j)
 		}
-		m.LogStartOffset = codec.RunAt(b, i, 8).Int64(0)
-		i += 8
-	} else {
-		m.LogStartOffset = -1
-	}
+		elem.BatchIndex = codec.RunAt(b, i, 4).Int32(0)
+		i += 4
 
-	if version >= 8 {
-		i = codec.InnerArray(d, b, i, codec.Classic, 6, &m.RecordErrors, &slabs.BatchIndexAndErrorMessage, remaining, "RecordErrors")
-		for j, list := 0, m.RecordErrors; j < len(list); j++ {
-			elem := &list[j]
-			if len(b)-i < 4 {
-				return d.InElement(d.ShortRun(b, i, "BatchIndex:4"), "RecordErrors", j)
-			}
-			elem.BatchIndex = codec.RunAt(b, i, 4).Int32(0)
-			i += 4
-
-			i = d.ClassicNullString(b, i, &elem.BatchIndexErrorMessage, "BatchIndexErrorMessage")
-			if i < 0 {
-				return d.InElement(i, "RecordErrors", j)
-			}
+		i = d.ClassicNullString(b, i, &elem.BatchIndexErrorMessage, "BatchIndexErrorMessage")
+		if i < 0 {
+			return d.InElement(i, "RecordErrors", j)
 		}
-
-		i = d.ClassicNullString(b, i, &m.ErrorMessage, "ErrorMessage")
 	}
 
 	return i
 }
 
-// encodeFlexible is for version 9 and later.
-func (m *ProduceResponsePartitionProduceResponse) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.Extend(b, 30)
-	p := codec.LastRun(b, 30)
-	p.PutInt32(0, m.Index)
-	p.PutErrorCode(4, m.ErrorCode)
-	p.PutInt64(6, m.BaseOffset)
-	p.PutInt64(14, m.LogAppendTimeMs)
-	p.PutInt64(22, m.LogStartOffset)
-
+// encodeRecordErrorsFlexible is for an array that has elements.
+func (m *ProduceResponsePartitionProduceResponse) encodeRecordErrorsFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.RecordErrors))
+	if e.Failed() {
+		return b
+	}
 	for j, list := 0, m.RecordErrors; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.AppendInt32(b, elem.BatchIndex)
@@ -720,17 +781,29 @@ func (m *ProduceResponsePartitionProduceResponse) encodeFlexible(e *codec.Encode
 		}
 	}
 
-	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
-	if version <= 9 {
-		if m.CurrentLeader != nil && !m.CurrentLeader.isDefault() {
-			return e.NotInVersion("CurrentLeader")
+	return b
+}
+
+// decodeRecordErrorsFlexible is for an array that has elements.
+func (m *ProduceResponsePartitionProduceResponse) decodeRecordErrorsFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs, remaining int) int {
+	i = codec.InnerArray(d, b, i, codec.Compact, 6, &m.RecordErrors, &slabs.BatchIndexAndErrorMessage, remaining, "RecordErrors")
+	for j, list := 0, m.RecordErrors; j < len(list); j++ {
+		elem := &list[j]
+		if len(b)-i < 4 {
+			return d.InElement(d.ShortRun(b, i, "BatchIndex:4"), "RecordErrors", j)
+		}
+		elem.BatchIndex = codec.RunAt(b, i, 4).Int32(0)
+		i += 4
+
+		i = d.CompactNullString(b, i, &elem.BatchIndexErrorMessage, "BatchIndexErrorMessage")
+		if codec.NoTags(b, i) {
+			i++ // skip the tag count, 0
+		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
+			return d.InElement(i, "RecordErrors", j)
 		}
 	}
 
-	if m.CurrentLeader != nil || !m.UnknownTags.IsEmpty() {
-		return m.encodeTags(e, b, version)
-	}
-	return append(b, 0) // no tagged fields
+	return i
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.
@@ -751,44 +824,6 @@ func (m *ProduceResponsePartitionProduceResponse) encodeTags(e *codec.Encoder, b
 	}
 	// Unknown tags come last, and must be 1 or higher.
 	return e.RestOfTags(b, m.UnknownTags, 1)
-}
-
-// decodeFlexible is for version 9 and later.
-func (m *ProduceResponsePartitionProduceResponse) decodeFlexible(d *codec.Decoder, b []byte, i int, version int16, slabs *produceResponseSlabs, remaining int) int {
-	if len(b)-i < 30 {
-		return d.ShortRun(b, i, "Index:4 ErrorCode:2 BaseOffset:8 LogAppendTimeMs:8 LogStartOffset:8")
-	}
-	p := codec.RunAt(b, i, 30)
-	m.Index = p.Int32(0)
-	m.ErrorCode = p.ErrorCode(4)
-	m.BaseOffset = p.Int64(6)
-	m.LogAppendTimeMs = p.Int64(14)
-	m.LogStartOffset = p.Int64(22)
-	i += 30
-
-	i = codec.SparseArray(d, b, i, codec.Compact, 6, &m.RecordErrors, &slabs.BatchIndexAndErrorMessage, remaining, "RecordErrors")
-	for j, list := 0, m.RecordErrors; j < len(list); j++ {
-		elem := &list[j]
-		if len(b)-i < 4 {
-			return d.InElement(d.ShortRun(b, i, "BatchIndex:4"), "RecordErrors", j)
-		}
-		elem.BatchIndex = codec.RunAt(b, i, 4).Int32(0)
-		i += 4
-
-		i = d.CompactNullString(b, i, &elem.BatchIndexErrorMessage, "BatchIndexErrorMessage")
-		if codec.NoTags(b, i) {
-			i++ // skip the tag count, 0
-		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
-			return d.InElement(i, "RecordErrors", j)
-		}
-	}
-
-	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-
-	if codec.NoTags(b, i) {
-		return i + 1 // skip the tag count, 0
-	}
-	return m.decodeTags(d, b, i, version, slabs, remaining)
 }
 
 // decodeTags reads the tagged fields.

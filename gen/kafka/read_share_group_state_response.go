@@ -237,8 +237,29 @@ func (m *ReadShareGroupStateResponseReadStateResult) encode(e *codec.Encoder, b 
 	b = codec.AppendUUID(b, &m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
-	for j := range m.Partitions {
-		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		b = codec.Extend(b, 6)
+		p := codec.LastRun(b, 6)
+		p.PutInt32(0, elem.Partition)
+		p.PutErrorCode(4, elem.ErrorCode)
+
+		b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
+
+		b = codec.Extend(b, 13)
+		p = codec.LastRun(b, 13)
+		p.PutInt32(0, elem.StateEpoch)
+		p.PutInt64(4, elem.StartOffset)
+
+		p.PutNoElements(12, codec.Compact, elem.StateBatches == nil)
+		if len(elem.StateBatches) != 0 {
+			if b = elem.encodeStateBatches(e, b[:len(b)-1], version); e.Failed() {
+				return e.InElement(b, "Partitions", j)
+			}
+		}
+
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
@@ -255,8 +276,35 @@ func (m *ReadShareGroupStateResponseReadStateResult) decode(d *codec.Decoder, b 
 
 	i = codec.InnerArray(d, b, i, codec.Compact, 21, &m.Partitions, &slabs.PartitionResult, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
-	for j := range m.Partitions {
-		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		if len(b)-i < 6 {
+			return d.InElement(d.ShortRun(b, i, "Partition:4 ErrorCode:2"), "Partitions", j)
+		}
+		p := codec.RunAt(b, i, 6)
+		elem.Partition = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
+		i += 6
+
+		i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
+
+		if i < 0 || len(b)-i < 12 {
+			return d.InElement(d.ShortRun(b, i, "StateEpoch:4 StartOffset:8"), "Partitions", j)
+		}
+		p = codec.RunAt(b, i, 12)
+		elem.StateEpoch = p.Int32(0)
+		elem.StartOffset = p.Int64(4)
+		i += 12
+
+		if codec.NoElements(b, i, codec.Compact, &elem.StateBatches) {
+			i++
+		} else if i = elem.decodeStateBatches(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+			return d.InElement(i, "Partitions", j)
+		}
+
+		if codec.NoTags(b, i) {
+			i++ // skip the tag count, 0
+		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
@@ -264,19 +312,8 @@ func (m *ReadShareGroupStateResponseReadStateResult) decode(d *codec.Decoder, b 
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-func (m *ReadShareGroupStateResponsePartitionResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.Extend(b, 6)
-	p := codec.LastRun(b, 6)
-	p.PutInt32(0, m.Partition)
-	p.PutErrorCode(4, m.ErrorCode)
-
-	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
-
-	b = codec.Extend(b, 12)
-	p = codec.LastRun(b, 12)
-	p.PutInt32(0, m.StateEpoch)
-	p.PutInt64(4, m.StartOffset)
-
+// encodeStateBatches is for an array that has elements.
+func (m *ReadShareGroupStateResponsePartitionResult) encodeStateBatches(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.StateBatches))
 	if e.Failed() {
 		return b
@@ -297,29 +334,12 @@ func (m *ReadShareGroupStateResponsePartitionResult) encode(e *codec.Encoder, b 
 		}
 	}
 
-	return e.UnknownTags(b, m.UnknownTags)
+	return b
 }
 
-func (m *ReadShareGroupStateResponsePartitionResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateResponseSlabs, remaining int) int {
-	if len(b)-i < 6 {
-		return d.ShortRun(b, i, "Partition:4 ErrorCode:2")
-	}
-	p := codec.RunAt(b, i, 6)
-	m.Partition = p.Int32(0)
-	m.ErrorCode = p.ErrorCode(4)
-	i += 6
-
-	i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
-
-	if i < 0 || len(b)-i < 12 {
-		return d.ShortRun(b, i, "StateEpoch:4 StartOffset:8")
-	}
-	p = codec.RunAt(b, i, 12)
-	m.StateEpoch = p.Int32(0)
-	m.StartOffset = p.Int64(4)
-	i += 12
-
-	i = codec.SparseArray(d, b, i, codec.Compact, 20, &m.StateBatches, &slabs.StateBatch, remaining, "StateBatches")
+// decodeStateBatches is for an array that has elements.
+func (m *ReadShareGroupStateResponsePartitionResult) decodeStateBatches(d *codec.Decoder, b []byte, i int, version int16, slabs *readShareGroupStateResponseSlabs, remaining int) int {
+	i = codec.InnerArray(d, b, i, codec.Compact, 20, &m.StateBatches, &slabs.StateBatch, remaining, "StateBatches")
 	for j, list := 0, m.StateBatches; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 19 {
@@ -339,5 +359,5 @@ func (m *ReadShareGroupStateResponsePartitionResult) decode(d *codec.Decoder, b 
 		}
 	}
 
-	return d.UnknownTags(b, i, &m.UnknownTags)
+	return i
 }

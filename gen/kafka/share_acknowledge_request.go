@@ -306,8 +306,19 @@ func (m *ShareAcknowledgeRequestAcknowledgeTopic) encode(e *codec.Encoder, b []b
 	b = codec.AppendUUID(b, &m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
-	for j := range m.Partitions {
-		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		b = codec.AppendInt32(b, elem.PartitionIndex)
+
+		if len(elem.AcknowledgementBatches) == 0 {
+			b = codec.AppendNoElements(b, codec.Compact, elem.AcknowledgementBatches == nil)
+		} else if b = elem.encodeAcknowledgementBatches(e, b, version); e.Failed() {
+			return e.InElement(b, "Partitions", j)
+		}
+
+		if elem.UnknownTags.IsEmpty() {
+			b = append(b, 0) // no tagged fields
+		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
@@ -324,8 +335,23 @@ func (m *ShareAcknowledgeRequestAcknowledgeTopic) decode(d *codec.Decoder, b []b
 
 	i = codec.InnerArray(d, b, i, codec.Compact, 6, &m.Partitions, &slabs.AcknowledgePartition, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
-	for j := range m.Partitions {
-		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		if len(b)-i < 4 {
+			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4"), "Partitions", j)
+		}
+		elem.PartitionIndex = codec.RunAt(b, i, 4).Int32(0)
+		i += 4
+
+		if codec.NoElements(b, i, codec.Compact, &elem.AcknowledgementBatches) {
+			i++
+		} else if i = elem.decodeAcknowledgementBatches(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+			return d.InElement(i, "Partitions", j)
+		}
+
+		if codec.NoTags(b, i) {
+			i++ // skip the tag count, 0
+		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
@@ -333,10 +359,12 @@ func (m *ShareAcknowledgeRequestAcknowledgeTopic) decode(d *codec.Decoder, b []b
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-func (m *ShareAcknowledgeRequestAcknowledgePartition) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendInt32(b, m.PartitionIndex)
-
+// encodeAcknowledgementBatches is for an array that has elements.
+func (m *ShareAcknowledgeRequestAcknowledgePartition) encodeAcknowledgementBatches(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.AcknowledgementBatches))
+	if e.Failed() {
+		return b
+	}
 	for j, list := 0, m.AcknowledgementBatches; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 16)
@@ -352,17 +380,12 @@ func (m *ShareAcknowledgeRequestAcknowledgePartition) encode(e *codec.Encoder, b
 		}
 	}
 
-	return e.UnknownTags(b, m.UnknownTags)
+	return b
 }
 
-func (m *ShareAcknowledgeRequestAcknowledgePartition) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *shareAcknowledgeRequestSlabs, remaining int) int {
-	if len(b)-i < 4 {
-		return d.ShortRun(b, i, "PartitionIndex:4")
-	}
-	m.PartitionIndex = codec.RunAt(b, i, 4).Int32(0)
-	i += 4
-
-	i = codec.SparseArray(d, b, i, codec.Compact, 18, &m.AcknowledgementBatches, &slabs.AcknowledgementBatch, remaining, "AcknowledgementBatches")
+// decodeAcknowledgementBatches is for an array that has elements.
+func (m *ShareAcknowledgeRequestAcknowledgePartition) decodeAcknowledgementBatches(d *codec.Decoder, b []byte, i int, version int16, slabs *shareAcknowledgeRequestSlabs, remaining int) int {
+	i = codec.InnerArray(d, b, i, codec.Compact, 18, &m.AcknowledgementBatches, &slabs.AcknowledgementBatch, remaining, "AcknowledgementBatches")
 	acknowledgementBatchesLeft := codec.Groups(remaining, len(m.AcknowledgementBatches))
 	for j, list := 0, m.AcknowledgementBatches; j < len(list); j++ {
 		elem := &list[j]
@@ -382,5 +405,5 @@ func (m *ShareAcknowledgeRequestAcknowledgePartition) decode(d *codec.Decoder, b
 		}
 	}
 
-	return d.UnknownTags(b, i, &m.UnknownTags)
+	return i
 }

@@ -264,8 +264,28 @@ func (m *WriteShareGroupStateRequestWriteStateData) encode(e *codec.Encoder, b [
 	b = codec.AppendUUID(b, &m.TopicId)
 
 	b = codec.AppendCompactLen(b, len(m.Partitions))
-	for j := range m.Partitions {
-		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		b = codec.Extend(b, 20)
+		p := codec.LastRun(b, 20)
+		p.PutInt32(0, elem.Partition)
+		p.PutInt32(4, elem.StateEpoch)
+		p.PutInt32(8, elem.LeaderEpoch)
+		p.PutInt64(12, elem.StartOffset)
+
+		if version >= 1 {
+			b = codec.AppendInt32(b, elem.DeliveryCompleteCount)
+		}
+
+		if len(elem.StateBatches) == 0 {
+			b = codec.AppendNoElements(b, codec.Compact, elem.StateBatches == nil)
+		} else if b = elem.encodeStateBatches(e, b, version); e.Failed() {
+			return e.InElement(b, "Partitions", j)
+		}
+
+		if elem.UnknownTags.IsEmpty() {
+			b = append(b, 0) // no tagged fields
+		} else if b = e.UnknownTags(b, elem.UnknownTags); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
@@ -282,8 +302,37 @@ func (m *WriteShareGroupStateRequestWriteStateData) decode(d *codec.Decoder, b [
 
 	i = codec.InnerArray(d, b, i, codec.Compact, 22, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
-	for j := range m.Partitions {
-		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		if len(b)-i < 20 {
+			return d.InElement(d.ShortRun(b, i, "Partition:4 StateEpoch:4 LeaderEpoch:4 StartOffset:8"), "Partitions", j)
+		}
+		p := codec.RunAt(b, i, 20)
+		elem.Partition = p.Int32(0)
+		elem.StateEpoch = p.Int32(4)
+		elem.LeaderEpoch = p.Int32(8)
+		elem.StartOffset = p.Int64(12)
+		i += 20
+
+		if version >= 1 {
+			if len(b)-i < 4 {
+				return d.InElement(d.ShortRun(b, i, "DeliveryCompleteCount:4"), "Partitions", j)
+			}
+			elem.DeliveryCompleteCount = codec.RunAt(b, i, 4).Int32(0)
+			i += 4
+		} else {
+			elem.DeliveryCompleteCount = -1
+		}
+
+		if codec.NoElements(b, i, codec.Compact, &elem.StateBatches) {
+			i++
+		} else if i = elem.decodeStateBatches(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+			return d.InElement(i, "Partitions", j)
+		}
+
+		if codec.NoTags(b, i) {
+			i++ // skip the tag count, 0
+		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
@@ -291,19 +340,12 @@ func (m *WriteShareGroupStateRequestWriteStateData) decode(d *codec.Decoder, b [
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-func (m *WriteShareGroupStateRequestPartitionData) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.Extend(b, 20)
-	p := codec.LastRun(b, 20)
-	p.PutInt32(0, m.Partition)
-	p.PutInt32(4, m.StateEpoch)
-	p.PutInt32(8, m.LeaderEpoch)
-	p.PutInt64(12, m.StartOffset)
-
-	if version >= 1 {
-		b = codec.AppendInt32(b, m.DeliveryCompleteCount)
-	}
-
+// encodeStateBatches is for an array that has elements.
+func (m *WriteShareGroupStateRequestPartitionData) encodeStateBatches(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.StateBatches))
+	if e.Failed() {
+		return b
+	}
 	for j, list := 0, m.StateBatches; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 19)
@@ -320,31 +362,12 @@ func (m *WriteShareGroupStateRequestPartitionData) encode(e *codec.Encoder, b []
 		}
 	}
 
-	return e.UnknownTags(b, m.UnknownTags)
+	return b
 }
 
-func (m *WriteShareGroupStateRequestPartitionData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeShareGroupStateRequestSlabs, remaining int) int {
-	if len(b)-i < 20 {
-		return d.ShortRun(b, i, "Partition:4 StateEpoch:4 LeaderEpoch:4 StartOffset:8")
-	}
-	p := codec.RunAt(b, i, 20)
-	m.Partition = p.Int32(0)
-	m.StateEpoch = p.Int32(4)
-	m.LeaderEpoch = p.Int32(8)
-	m.StartOffset = p.Int64(12)
-	i += 20
-
-	if version >= 1 {
-		if len(b)-i < 4 {
-			return d.ShortRun(b, i, "DeliveryCompleteCount:4")
-		}
-		m.DeliveryCompleteCount = codec.RunAt(b, i, 4).Int32(0)
-		i += 4
-	} else {
-		m.DeliveryCompleteCount = -1
-	}
-
-	i = codec.SparseArray(d, b, i, codec.Compact, 20, &m.StateBatches, &slabs.StateBatch, remaining, "StateBatches")
+// decodeStateBatches is for an array that has elements.
+func (m *WriteShareGroupStateRequestPartitionData) decodeStateBatches(d *codec.Decoder, b []byte, i int, version int16, slabs *writeShareGroupStateRequestSlabs, remaining int) int {
+	i = codec.InnerArray(d, b, i, codec.Compact, 20, &m.StateBatches, &slabs.StateBatch, remaining, "StateBatches")
 	for j, list := 0, m.StateBatches; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 19 {
@@ -364,5 +387,5 @@ func (m *WriteShareGroupStateRequestPartitionData) decode(d *codec.Decoder, b []
 		}
 	}
 
-	return d.UnknownTags(b, i, &m.UnknownTags)
+	return i
 }

@@ -208,8 +208,18 @@ func (m *WriteTxnMarkersResponseWritableTxnMarkerResult) encode(e *codec.Encoder
 	b = codec.AppendInt64(b, m.ProducerId)
 
 	b = codec.AppendCompactLen(b, len(m.Topics))
-	for j := range m.Topics {
-		if b = m.Topics[j].encode(e, b, version); e.Failed() {
+	for j, list := 0, m.Topics; j < len(list); j++ {
+		elem := &list[j]
+		b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
+
+		if len(elem.Partitions) == 0 {
+			b = codec.AppendNoElements(b, codec.Compact, elem.Partitions == nil)
+		} else if b = elem.encodePartitions(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
+		}
+
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
@@ -226,8 +236,19 @@ func (m *WriteTxnMarkersResponseWritableTxnMarkerResult) decode(d *codec.Decoder
 
 	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.Topics, &slabs.WritableTxnMarkerTopicResult, remaining, "Topics")
 	topicsLeft := codec.Groups(remaining, len(m.Topics))
-	for j := range m.Topics {
-		if i = m.Topics[j].decode(d, b, i, version, slabs, topicsLeft-j); i < 0 {
+	for j, list := 0, m.Topics; j < len(list); j++ {
+		elem := &list[j]
+		i = d.CompactString(b, i, &elem.Name, "Name")
+
+		if codec.NoElements(b, i, codec.Compact, &elem.Partitions) {
+			i++
+		} else if i = elem.decodePartitions(d, b, i, version, slabs, topicsLeft-j); i < 0 {
+			return d.InElement(i, "Topics", j)
+		}
+
+		if codec.NoTags(b, i) {
+			i++ // skip the tag count, 0
+		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
@@ -235,9 +256,8 @@ func (m *WriteTxnMarkersResponseWritableTxnMarkerResult) decode(d *codec.Decoder
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-func (m *WriteTxnMarkersResponseWritableTxnMarkerTopicResult) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
-
+// encodePartitions is for an array that has elements.
+func (m *WriteTxnMarkersResponseWritableTxnMarkerTopicResult) encodePartitions(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -256,13 +276,12 @@ func (m *WriteTxnMarkersResponseWritableTxnMarkerTopicResult) encode(e *codec.En
 		}
 	}
 
-	return e.UnknownTags(b, m.UnknownTags)
+	return b
 }
 
-func (m *WriteTxnMarkersResponseWritableTxnMarkerTopicResult) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *writeTxnMarkersResponseSlabs, remaining int) int {
-	i = d.CompactString(b, i, &m.Name, "Name")
-
-	i = codec.SparseArray(d, b, i, codec.Compact, 7, &m.Partitions, &slabs.WritableTxnMarkerPartitionResult, remaining, "Partitions")
+// decodePartitions is for an array that has elements.
+func (m *WriteTxnMarkersResponseWritableTxnMarkerTopicResult) decodePartitions(d *codec.Decoder, b []byte, i int, version int16, slabs *writeTxnMarkersResponseSlabs, remaining int) int {
+	i = codec.InnerArray(d, b, i, codec.Compact, 7, &m.Partitions, &slabs.WritableTxnMarkerPartitionResult, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 6 {
@@ -280,5 +299,5 @@ func (m *WriteTxnMarkersResponseWritableTxnMarkerTopicResult) decode(d *codec.De
 		}
 	}
 
-	return d.UnknownTags(b, i, &m.UnknownTags)
+	return i
 }

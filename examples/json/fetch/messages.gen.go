@@ -22,7 +22,7 @@ import (
 
 // If this line does not compile, the version of kgen in go.mod does not support
 // this code. Regenerate the package, or require the kgen that generated it.
-const _ = codec.Generation8
+const _ = codec.Generation9
 
 // A Key is an API key, the number that identifies a type of request and its
 // response.
@@ -1191,8 +1191,36 @@ func (m *FetchResponseFetchableTopicResponse) decode(d *codec.Decoder, b []byte,
 
 	i = codec.InnerArray(d, b, i, codec.Compact, 37, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
-	for j := range m.Partitions {
-		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		if len(b)-i < 30 {
+			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2 HighWatermark:8 LastStableOffset:8 LogStartOffset:8"), "Partitions", j)
+		}
+		p := codec.RunAt(b, i, 30)
+		elem.PartitionIndex = p.Int32(0)
+		elem.ErrorCode = p.ErrorCode(4)
+		elem.HighWatermark = p.Int64(6)
+		elem.LastStableOffset = p.Int64(14)
+		elem.LogStartOffset = p.Int64(22)
+		i += 30
+
+		if codec.NoElements(b, i, codec.Compact|codec.Nullable, &elem.AbortedTransactions) {
+			i++
+		} else if i = elem.decodeAbortedTransactions(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
+			return d.InElement(i, "Partitions", j)
+		}
+
+		if len(b)-i < 4 {
+			return d.InElement(d.ShortRun(b, i, "PreferredReadReplica:4"), "Partitions", j)
+		}
+		elem.PreferredReadReplica = codec.RunAt(b, i, 4).Int32(0)
+		i += 4
+
+		i = d.CompactBytes(b, i, codec.Compact|codec.Nullable, &elem.Records, "Records")
+
+		if codec.NoTags(b, i) {
+			i++ // skip the tag count, 0
+		} else if i = elem.decodeTags(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
@@ -1200,19 +1228,9 @@ func (m *FetchResponseFetchableTopicResponse) decode(d *codec.Decoder, b []byte,
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-func (m *FetchResponsePartitionData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, remaining int) int {
-	if len(b)-i < 30 {
-		return d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2 HighWatermark:8 LastStableOffset:8 LogStartOffset:8")
-	}
-	p := codec.RunAt(b, i, 30)
-	m.PartitionIndex = p.Int32(0)
-	m.ErrorCode = p.ErrorCode(4)
-	m.HighWatermark = p.Int64(6)
-	m.LastStableOffset = p.Int64(14)
-	m.LogStartOffset = p.Int64(22)
-	i += 30
-
-	i = codec.SparseArray(d, b, i, codec.Compact|codec.Nullable, 17, &m.AbortedTransactions, &slabs.AbortedTransaction, remaining, "AbortedTransactions")
+// decodeAbortedTransactions is for an array that has elements.
+func (m *FetchResponsePartitionData) decodeAbortedTransactions(d *codec.Decoder, b []byte, i int, version int16, slabs *fetchResponseSlabs, remaining int) int {
+	i = codec.InnerArray(d, b, i, codec.Compact|codec.Nullable, 17, &m.AbortedTransactions, &slabs.AbortedTransaction, remaining, "AbortedTransactions")
 	for j, list := 0, m.AbortedTransactions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
@@ -1230,18 +1248,7 @@ func (m *FetchResponsePartitionData) decode(d *codec.Decoder, b []byte, i int, v
 		}
 	}
 
-	if i < 0 || len(b)-i < 4 {
-		return d.ShortRun(b, i, "PreferredReadReplica:4")
-	}
-	m.PreferredReadReplica = codec.RunAt(b, i, 4).Int32(0)
-	i += 4
-
-	i = d.CompactBytes(b, i, codec.Compact|codec.Nullable, &m.Records, "Records")
-
-	if codec.NoTags(b, i) {
-		return i + 1 // skip the tag count, 0
-	}
-	return m.decodeTags(d, b, i, version, slabs, remaining)
+	return i
 }
 
 // decodeTags reads the tagged fields.

@@ -12,7 +12,7 @@ import (
 
 // If this line does not compile, the version of kgen in go.mod does not support
 // this code. Regenerate the package, or require the kgen that generated it.
-const _ = codec.Generation8
+const _ = codec.Generation9
 
 // A Key is an API key, the number that identifies a type of request and its
 // response.
@@ -2403,8 +2403,22 @@ func (m *OffsetFetchResponseGroup) encode(e *codec.Encoder, b []byte, version in
 	if e.Failed() {
 		return b
 	}
-	for j := range m.Topics {
-		if b = m.Topics[j].encode(e, b, version); e.Failed() {
+	for j, list := 0, m.Topics; j < len(list); j++ {
+		elem := &list[j]
+		if version <= 9 {
+			b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
+		} else {
+			b = codec.AppendUUID(b, &elem.TopicId)
+		}
+
+		if len(elem.Partitions) == 0 {
+			b = codec.AppendNoElements(b, codec.Compact, elem.Partitions == nil)
+		} else if b = elem.encodePartitions(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
+		}
+
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
@@ -2418,8 +2432,27 @@ func (m *OffsetFetchResponseGroup) decode(d *codec.Decoder, b []byte, i int, ver
 
 	i = codec.InnerArray(d, b, i, codec.Compact, 2, &m.Topics, &slabs.Topics, remaining, "Topics")
 	topicsLeft := codec.Groups(remaining, len(m.Topics))
-	for j := range m.Topics {
-		if i = m.Topics[j].decode(d, b, i, version, slabs, topicsLeft-j); i < 0 {
+	for j, list := 0, m.Topics; j < len(list); j++ {
+		elem := &list[j]
+		if version <= 9 {
+			i = d.CompactString(b, i, &elem.Name, "Name")
+		} else {
+			if i < 0 || len(b)-i < 16 {
+				return d.InElement(d.ShortRun(b, i, "TopicId:16"), "Topics", j)
+			}
+			elem.TopicId = codec.RunAt(b, i, 16).UUID(0)
+			i += 16
+		}
+
+		if codec.NoElements(b, i, codec.Compact, &elem.Partitions) {
+			i++
+		} else if i = elem.decodePartitions(d, b, i, version, slabs, topicsLeft-j); i < 0 {
+			return d.InElement(i, "Topics", j)
+		}
+
+		if codec.NoTags(b, i) {
+			i++ // skip the tag count, 0
+		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Topics", j)
 		}
 	}
@@ -2433,13 +2466,8 @@ func (m *OffsetFetchResponseGroup) decode(d *codec.Decoder, b []byte, i int, ver
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-func (m *OffsetFetchResponseTopics) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 9 {
-		b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
-	} else {
-		b = codec.AppendUUID(b, &m.TopicId)
-	}
-
+// encodePartitions is for an array that has elements.
+func (m *OffsetFetchResponseTopics) encodePartitions(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -2460,21 +2488,12 @@ func (m *OffsetFetchResponseTopics) encode(e *codec.Encoder, b []byte, version i
 		}
 	}
 
-	return e.UnknownTags(b, m.UnknownTags)
+	return b
 }
 
-func (m *OffsetFetchResponseTopics) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, remaining int) int {
-	if version <= 9 {
-		i = d.CompactString(b, i, &m.Name, "Name")
-	} else {
-		if i < 0 || len(b)-i < 16 {
-			return d.ShortRun(b, i, "TopicId:16")
-		}
-		m.TopicId = codec.RunAt(b, i, 16).UUID(0)
-		i += 16
-	}
-
-	i = codec.SparseArray(d, b, i, codec.Compact, 20, &m.Partitions, &slabs.Partitions, remaining, "Partitions")
+// decodePartitions is for an array that has elements.
+func (m *OffsetFetchResponseTopics) decodePartitions(d *codec.Decoder, b []byte, i int, version int16, slabs *offsetFetchResponseSlabs, remaining int) int {
+	i = codec.InnerArray(d, b, i, codec.Compact, 20, &m.Partitions, &slabs.Partitions, remaining, "Partitions")
 	for j, list := 0, m.Partitions; j < len(list); j++ {
 		elem := &list[j]
 		if len(b)-i < 16 {
@@ -2501,7 +2520,7 @@ func (m *OffsetFetchResponseTopics) decode(d *codec.Decoder, b []byte, i int, ve
 		}
 	}
 
-	return d.UnknownTags(b, i, &m.UnknownTags)
+	return i
 }
 
 // RequestHeader is a header, versions 1-2, flexible from version 2.

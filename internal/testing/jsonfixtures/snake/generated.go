@@ -22,7 +22,7 @@ import (
 
 // If this line does not compile, the version of kgen in go.mod does not support
 // this code. Regenerate the package, or require the kgen that generated it.
-const _ = codec.Generation8
+const _ = codec.Generation9
 
 // NewResponse returns a new response with the given key, with all fields set
 // to their defaults. The error is [kwire.ErrUnknownKey] if there is none, or
@@ -1575,8 +1575,27 @@ func (m *StreamsGroupDescribeResponseTopology) decode(d *codec.Decoder, b []byte
 
 	i = codec.InnerArray(d, b, i, codec.Compact|codec.Nullable, 6, &m.Subtopologies, &slabs.Subtopology, remaining, "Subtopologies")
 	subtopologiesLeft := codec.Groups(remaining, len(m.Subtopologies))
-	for j := range m.Subtopologies {
-		if i = m.Subtopologies[j].decode(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
+	for j, list := 0, m.Subtopologies; j < len(list); j++ {
+		elem := &list[j]
+		i = d.CompactString(b, i, &elem.SubtopologyId, "SubtopologyId")
+		i = d.Strings(b, i, codec.Compact, &elem.SourceTopics, &slabs.strings, 2*(subtopologiesLeft-j), "SourceTopics")
+		i = d.Strings(b, i, codec.Compact, &elem.RepartitionSinkTopics, &slabs.strings, 2*(subtopologiesLeft-j), "RepartitionSinkTopics")
+
+		if codec.NoElements(b, i, codec.Compact, &elem.StateChangelogTopics) {
+			i++
+		} else if i = elem.decodeStateChangelogTopics(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
+			return d.InElement(i, "Subtopologies", j)
+		}
+
+		if codec.NoElements(b, i, codec.Compact, &elem.RepartitionSourceTopics) {
+			i++
+		} else if i = elem.decodeRepartitionSourceTopics(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
+			return d.InElement(i, "Subtopologies", j)
+		}
+
+		if codec.NoTags(b, i) {
+			i++ // skip the tag count, 0
+		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Subtopologies", j)
 		}
 	}
@@ -1584,12 +1603,9 @@ func (m *StreamsGroupDescribeResponseTopology) decode(d *codec.Decoder, b []byte
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-func (m *StreamsGroupDescribeResponseSubtopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
-	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
-	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 2*remaining, "SourceTopics")
-	i = d.Strings(b, i, codec.Compact, &m.RepartitionSinkTopics, &slabs.strings, 2*remaining, "RepartitionSinkTopics")
-
-	i = codec.SparseArray(d, b, i, codec.Compact, 9, &m.StateChangelogTopics, &slabs.TopicInfo, 2*remaining, "StateChangelogTopics")
+// decodeStateChangelogTopics is for an array that has elements.
+func (m *StreamsGroupDescribeResponseSubtopology) decodeStateChangelogTopics(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
+	i = codec.InnerArray(d, b, i, codec.Compact, 9, &m.StateChangelogTopics, &slabs.TopicInfo, 2*remaining, "StateChangelogTopics")
 	stateChangelogTopicsLeft := codec.Groups(remaining, len(m.StateChangelogTopics))
 	for j := range m.StateChangelogTopics {
 		if i = m.StateChangelogTopics[j].decode(d, b, i, version, slabs, stateChangelogTopicsLeft-j); i < 0 {
@@ -1597,7 +1613,12 @@ func (m *StreamsGroupDescribeResponseSubtopology) decode(d *codec.Decoder, b []b
 		}
 	}
 
-	i = codec.SparseArray(d, b, i, codec.Compact, 9, &m.RepartitionSourceTopics, &slabs.TopicInfo, 2*remaining, "RepartitionSourceTopics")
+	return i
+}
+
+// decodeRepartitionSourceTopics is for an array that has elements.
+func (m *StreamsGroupDescribeResponseSubtopology) decodeRepartitionSourceTopics(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
+	i = codec.InnerArray(d, b, i, codec.Compact, 9, &m.RepartitionSourceTopics, &slabs.TopicInfo, 2*remaining, "RepartitionSourceTopics")
 	repartitionSourceTopicsLeft := codec.Groups(remaining, len(m.RepartitionSourceTopics))
 	for j := range m.RepartitionSourceTopics {
 		if i = m.RepartitionSourceTopics[j].decode(d, b, i, version, slabs, repartitionSourceTopicsLeft-j); i < 0 {
@@ -1605,7 +1626,7 @@ func (m *StreamsGroupDescribeResponseSubtopology) decode(d *codec.Decoder, b []b
 		}
 	}
 
-	return d.UnknownTags(b, i, &m.UnknownTags)
+	return i
 }
 
 func (m *StreamsGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
@@ -1762,8 +1783,19 @@ func (m *StreamsGroupDescribeResponseTopicInfo) decode(d *codec.Decoder, b []byt
 func (m *StreamsGroupDescribeResponseTopologyDescription) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
 	i = codec.InnerArray(d, b, i, codec.Compact, 3, &m.Subtopologies, &slabs.TopologyDescriptionSubtopology, remaining, "Subtopologies")
 	subtopologiesLeft := codec.Groups(remaining, len(m.Subtopologies))
-	for j := range m.Subtopologies {
-		if i = m.Subtopologies[j].decode(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
+	for j, list := 0, m.Subtopologies; j < len(list); j++ {
+		elem := &list[j]
+		i = d.CompactString(b, i, &elem.SubtopologyId, "SubtopologyId")
+
+		if codec.NoElements(b, i, codec.Compact, &elem.Nodes) {
+			i++
+		} else if i = elem.decodeNodes(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
+			return d.InElement(i, "Subtopologies", j)
+		}
+
+		if codec.NoTags(b, i) {
+			i++ // skip the tag count, 0
+		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
 			return d.InElement(i, "Subtopologies", j)
 		}
 	}
@@ -1779,10 +1811,9 @@ func (m *StreamsGroupDescribeResponseTopologyDescription) decode(d *codec.Decode
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-func (m *StreamsGroupDescribeResponseTopologyDescriptionSubtopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
-	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
-
-	i = codec.SparseArray(d, b, i, codec.Compact, 7, &m.Nodes, &slabs.TopologyDescriptionNode, remaining, "Nodes")
+// decodeNodes is for an array that has elements.
+func (m *StreamsGroupDescribeResponseTopologyDescriptionSubtopology) decodeNodes(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
+	i = codec.InnerArray(d, b, i, codec.Compact, 7, &m.Nodes, &slabs.TopologyDescriptionNode, remaining, "Nodes")
 	nodesLeft := codec.Groups(remaining, len(m.Nodes))
 	for j := range m.Nodes {
 		if i = m.Nodes[j].decode(d, b, i, version, slabs, nodesLeft-j); i < 0 {
@@ -1790,7 +1821,7 @@ func (m *StreamsGroupDescribeResponseTopologyDescriptionSubtopology) decode(d *c
 		}
 	}
 
-	return d.UnknownTags(b, i, &m.UnknownTags)
+	return i
 }
 
 func (m *StreamsGroupDescribeResponseTopologyDescriptionNode) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {

@@ -12,7 +12,7 @@ import (
 
 // If this line does not compile, the version of kgen in go.mod does not support
 // this code. Regenerate the package, or require the kgen that generated it.
-const _ = codec.Generation8
+const _ = codec.Generation9
 
 // A Key is an API key, the number that identifies a type of request and its
 // response.
@@ -1621,9 +1621,43 @@ func (m *FetchResponseFetchableTopicResponse) encodeClassic(e *codec.Encoder, b 
 	if e.Failed() {
 		return b
 	}
-	for j := range m.Partitions {
-		if b = m.Partitions[j].encodeClassic(e, b, version); e.Failed() {
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		b = codec.Extend(b, 22)
+		p := codec.LastRun(b, 22)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutErrorCode(4, elem.ErrorCode)
+		p.PutInt64(6, elem.HighWatermark)
+		p.PutInt64(14, elem.LastStableOffset)
+
+		if version >= 5 {
+			b = codec.AppendInt64(b, elem.LogStartOffset)
+		}
+		if elem.DivergingEpoch != nil && !elem.DivergingEpoch.isDefault() {
+			return e.InElement(e.NotInVersion("DivergingEpoch"), "Partitions", j)
+		}
+		if elem.CurrentLeader != nil && !elem.CurrentLeader.isDefault() {
+			return e.InElement(e.NotInVersion("CurrentLeader"), "Partitions", j)
+		}
+		if elem.SnapshotId != nil && !elem.SnapshotId.isDefault() {
+			return e.InElement(e.NotInVersion("SnapshotId"), "Partitions", j)
+		}
+
+		if len(elem.AbortedTransactions) == 0 {
+			b = codec.AppendNoElements(b, codec.Classic|codec.Nullable, elem.AbortedTransactions == nil)
+		} else if b = elem.encodeAbortedTransactionsClassic(e, b, version); e.Failed() {
 			return e.InElement(b, "Partitions", j)
+		}
+
+		if version >= 11 {
+			b = codec.AppendInt32(b, elem.PreferredReadReplica)
+		} else if elem.PreferredReadReplica != -1 {
+			return e.InElement(e.NotInVersionWithDefault("PreferredReadReplica", "-1"), "Partitions", j)
+		}
+		b = codec.AppendClassicLen(b, codec.NullableLen(elem.Records))
+		b = e.Content(b, elem.Records)
+		if !elem.UnknownTags.IsEmpty() {
+			return e.InElement(e.NotFlexible(), "Partitions", j)
 		}
 	}
 
@@ -1645,38 +1679,45 @@ func (m *FetchResponseFetchableTopicResponse) encodeFlexible(e *codec.Encoder, b
 	if e.Failed() {
 		return b
 	}
-	for j := range m.Partitions {
-		if b = m.Partitions[j].encodeFlexible(e, b, version); e.Failed() {
-			return e.InElement(b, "Partitions", j)
+	for j, list := 0, m.Partitions; j < len(list); j++ {
+		elem := &list[j]
+		b = codec.Extend(b, 31)
+		p := codec.LastRun(b, 31)
+		p.PutInt32(0, elem.PartitionIndex)
+		p.PutErrorCode(4, elem.ErrorCode)
+		p.PutInt64(6, elem.HighWatermark)
+		p.PutInt64(14, elem.LastStableOffset)
+		p.PutInt64(22, elem.LogStartOffset)
+
+		p.PutNoElements(30, codec.Compact|codec.Nullable, elem.AbortedTransactions == nil)
+		if len(elem.AbortedTransactions) != 0 {
+			if b = elem.encodeAbortedTransactionsFlexible(e, b[:len(b)-1], version); e.Failed() {
+				return e.InElement(b, "Partitions", j)
+			}
+		}
+
+		b = codec.AppendInt32(b, elem.PreferredReadReplica)
+		b = e.CompactBytes(b, codec.Compact|codec.Nullable, elem.Records)
+
+		if elem.DivergingEpoch != nil || elem.CurrentLeader != nil || elem.SnapshotId != nil || !elem.UnknownTags.IsEmpty() {
+			b = elem.encodeTags(e, b, version)
+			if e.Failed() {
+				return e.InElement(b, "Partitions", j)
+			}
+		} else {
+			b = append(b, 0) // no tagged fields
 		}
 	}
 
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// encodeClassic is for versions before 12.
-func (m *FetchResponsePartitionData) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.Extend(b, 22)
-	p := codec.LastRun(b, 22)
-	p.PutInt32(0, m.PartitionIndex)
-	p.PutErrorCode(4, m.ErrorCode)
-	p.PutInt64(6, m.HighWatermark)
-	p.PutInt64(14, m.LastStableOffset)
-
-	if version >= 5 {
-		b = codec.AppendInt64(b, m.LogStartOffset)
-	}
-	if m.DivergingEpoch != nil && !m.DivergingEpoch.isDefault() {
-		return e.NotInVersion("DivergingEpoch")
-	}
-	if m.CurrentLeader != nil && !m.CurrentLeader.isDefault() {
-		return e.NotInVersion("CurrentLeader")
-	}
-	if m.SnapshotId != nil && !m.SnapshotId.isDefault() {
-		return e.NotInVersion("SnapshotId")
-	}
-
+// encodeAbortedTransactionsClassic is for an array that has elements.
+func (m *FetchResponsePartitionData) encodeAbortedTransactionsClassic(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendClassicLen(b, codec.NullableLen(m.AbortedTransactions))
+	if e.Failed() {
+		return b
+	}
 	for j, list := 0, m.AbortedTransactions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 16)
@@ -1689,30 +1730,15 @@ func (m *FetchResponsePartitionData) encodeClassic(e *codec.Encoder, b []byte, v
 		}
 	}
 
-	if version >= 11 {
-		b = codec.AppendInt32(b, m.PreferredReadReplica)
-	} else if m.PreferredReadReplica != -1 {
-		return e.NotInVersionWithDefault("PreferredReadReplica", "-1")
-	}
-	b = codec.AppendClassicLen(b, codec.NullableLen(m.Records))
-	b = e.Content(b, m.Records)
-	if !m.UnknownTags.IsEmpty() {
-		return e.NotFlexible()
-	}
 	return b
 }
 
-// encodeFlexible is for version 12 and later.
-func (m *FetchResponsePartitionData) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.Extend(b, 30)
-	p := codec.LastRun(b, 30)
-	p.PutInt32(0, m.PartitionIndex)
-	p.PutErrorCode(4, m.ErrorCode)
-	p.PutInt64(6, m.HighWatermark)
-	p.PutInt64(14, m.LastStableOffset)
-	p.PutInt64(22, m.LogStartOffset)
-
+// encodeAbortedTransactionsFlexible is for an array that has elements.
+func (m *FetchResponsePartitionData) encodeAbortedTransactionsFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.AbortedTransactions))
+	if e.Failed() {
+		return b
+	}
 	for j, list := 0, m.AbortedTransactions; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.Extend(b, 16)
@@ -1727,13 +1753,7 @@ func (m *FetchResponsePartitionData) encodeFlexible(e *codec.Encoder, b []byte, 
 		}
 	}
 
-	b = codec.AppendInt32(b, m.PreferredReadReplica)
-	b = e.CompactBytes(b, codec.Compact|codec.Nullable, m.Records)
-
-	if m.DivergingEpoch != nil || m.CurrentLeader != nil || m.SnapshotId != nil || !m.UnknownTags.IsEmpty() {
-		return m.encodeTags(e, b, version)
-	}
-	return append(b, 0) // no tagged fields
+	return b
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.
@@ -3227,8 +3247,22 @@ func (m *OffsetFetchResponseGroup) encode(e *codec.Encoder, b []byte, version in
 	if e.Failed() {
 		return b
 	}
-	for j := range m.Topics {
-		if b = m.Topics[j].encode(e, b, version); e.Failed() {
+	for j, list := 0, m.Topics; j < len(list); j++ {
+		elem := &list[j]
+		if version <= 9 {
+			b = append(e.CompactStringLen(b, len(elem.Name), "Name"), elem.Name...)
+		} else {
+			b = codec.AppendUUID(b, &elem.TopicId)
+		}
+
+		if len(elem.Partitions) == 0 {
+			b = codec.AppendNoElements(b, codec.Compact, elem.Partitions == nil)
+		} else if b = elem.encodePartitions(e, b, version); e.Failed() {
+			return e.InElement(b, "Topics", j)
+		}
+
+		b = e.UnknownTags(b, elem.UnknownTags)
+		if e.Failed() {
 			return e.InElement(b, "Topics", j)
 		}
 	}
@@ -3237,13 +3271,8 @@ func (m *OffsetFetchResponseGroup) encode(e *codec.Encoder, b []byte, version in
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-func (m *OffsetFetchResponseTopics) encode(e *codec.Encoder, b []byte, version int16) []byte {
-	if version <= 9 {
-		b = append(e.CompactStringLen(b, len(m.Name), "Name"), m.Name...)
-	} else {
-		b = codec.AppendUUID(b, &m.TopicId)
-	}
-
+// encodePartitions is for an array that has elements.
+func (m *OffsetFetchResponseTopics) encodePartitions(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Partitions))
 	if e.Failed() {
 		return b
@@ -3264,7 +3293,7 @@ func (m *OffsetFetchResponseTopics) encode(e *codec.Encoder, b []byte, version i
 		}
 	}
 
-	return e.UnknownTags(b, m.UnknownTags)
+	return b
 }
 
 // ProduceRequest is the request with API key 0, versions 3-13, flexible from
@@ -4048,8 +4077,36 @@ func (m *ProduceResponseTopicProduceResponse) encodeClassic(e *codec.Encoder, b 
 	if e.Failed() {
 		return b
 	}
-	for j := range m.PartitionResponses {
-		if b = m.PartitionResponses[j].encodeClassic(e, b, version); e.Failed() {
+	for j, list := 0, m.PartitionResponses; j < len(list); j++ {
+		elem := &list[j]
+		b = codec.Extend(b, 22)
+		p := codec.LastRun(b, 22)
+		p.PutInt32(0, elem.Index)
+		p.PutErrorCode(4, elem.ErrorCode)
+		p.PutInt64(6, elem.BaseOffset)
+		p.PutInt64(14, elem.LogAppendTimeMs)
+
+		if version >= 5 {
+			b = codec.AppendInt64(b, elem.LogStartOffset)
+		}
+
+		if version >= 8 {
+			if len(elem.RecordErrors) == 0 {
+				b = codec.AppendNoElements(b, codec.Classic, elem.RecordErrors == nil)
+			} else if b = elem.encodeRecordErrorsClassic(e, b, version); e.Failed() {
+				return e.InElement(b, "PartitionResponses", j)
+			}
+
+			b = e.ClassicNullString(b, elem.ErrorMessage, "ErrorMessage")
+		}
+
+		if elem.CurrentLeader != nil && !elem.CurrentLeader.isDefault() {
+			return e.InElement(e.NotInVersion("CurrentLeader"), "PartitionResponses", j)
+		}
+		if !elem.UnknownTags.IsEmpty() {
+			return e.InElement(e.NotFlexible(), "PartitionResponses", j)
+		}
+		if e.Failed() {
 			return e.InElement(b, "PartitionResponses", j)
 		}
 	}
@@ -4072,8 +4129,36 @@ func (m *ProduceResponseTopicProduceResponse) encodeFlexible(e *codec.Encoder, b
 	if e.Failed() {
 		return b
 	}
-	for j := range m.PartitionResponses {
-		if b = m.PartitionResponses[j].encodeFlexible(e, b, version); e.Failed() {
+	for j, list := 0, m.PartitionResponses; j < len(list); j++ {
+		elem := &list[j]
+		b = codec.Extend(b, 31)
+		p := codec.LastRun(b, 31)
+		p.PutInt32(0, elem.Index)
+		p.PutErrorCode(4, elem.ErrorCode)
+		p.PutInt64(6, elem.BaseOffset)
+		p.PutInt64(14, elem.LogAppendTimeMs)
+		p.PutInt64(22, elem.LogStartOffset)
+
+		p.PutNoElements(30, codec.Compact, elem.RecordErrors == nil)
+		if len(elem.RecordErrors) != 0 {
+			if b = elem.encodeRecordErrorsFlexible(e, b[:len(b)-1], version); e.Failed() {
+				return e.InElement(b, "PartitionResponses", j)
+			}
+		}
+
+		b = e.CompactNullString(b, elem.ErrorMessage, "ErrorMessage")
+		if version <= 9 {
+			if elem.CurrentLeader != nil && !elem.CurrentLeader.isDefault() {
+				return e.InElement(e.NotInVersion("CurrentLeader"), "PartitionResponses", j)
+			}
+		}
+
+		if elem.CurrentLeader != nil || !elem.UnknownTags.IsEmpty() {
+			b = elem.encodeTags(e, b, version)
+		} else {
+			b = append(b, 0) // no tagged fields
+		}
+		if e.Failed() {
 			return e.InElement(b, "PartitionResponses", j)
 		}
 	}
@@ -4081,56 +4166,33 @@ func (m *ProduceResponseTopicProduceResponse) encodeFlexible(e *codec.Encoder, b
 	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// encodeClassic is for versions before 9.
-func (m *ProduceResponsePartitionProduceResponse) encodeClassic(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.Extend(b, 22)
-	p := codec.LastRun(b, 22)
-	p.PutInt32(0, m.Index)
-	p.PutErrorCode(4, m.ErrorCode)
-	p.PutInt64(6, m.BaseOffset)
-	p.PutInt64(14, m.LogAppendTimeMs)
-
-	if version >= 5 {
-		b = codec.AppendInt64(b, m.LogStartOffset)
+// encodeRecordErrorsClassic is for an array that has elements.
+func (m *ProduceResponsePartitionProduceResponse) encodeRecordErrorsClassic(e *codec.Encoder, b []byte, version int16) []byte {
+	b = codec.AppendClassicLen(b, len(m.RecordErrors))
+	if e.Failed() {
+		return b
 	}
-
-	if version >= 8 {
-		b = codec.AppendClassicLen(b, len(m.RecordErrors))
-		for j, list := 0, m.RecordErrors; j < len(list); j++ {
-			elem := &list[j]
-			b = codec.AppendInt32(b, elem.BatchIndex)
-			b = e.ClassicNullString(b, elem.BatchIndexErrorMessage, "BatchIndexErrorMessage")
-			if !elem.UnknownTags.IsEmpty() {
-				return e.InElement(e.NotFlexible(), "RecordErrors", j)
-			}
-			if e.Failed() {
-				return e.InElement(b, "RecordErrors", j)
-			}
+	for j, list := 0, m.RecordErrors; j < len(list); j++ {
+		elem := &list[j]
+		b = codec.AppendInt32(b, elem.BatchIndex)
+		b = e.ClassicNullString(b, elem.BatchIndexErrorMessage, "BatchIndexErrorMessage")
+		if !elem.UnknownTags.IsEmpty() {
+			return e.InElement(e.NotFlexible(), "RecordErrors", j)
 		}
-
-		b = e.ClassicNullString(b, m.ErrorMessage, "ErrorMessage")
+		if e.Failed() {
+			return e.InElement(b, "RecordErrors", j)
+		}
 	}
 
-	if m.CurrentLeader != nil && !m.CurrentLeader.isDefault() {
-		return e.NotInVersion("CurrentLeader")
-	}
-	if !m.UnknownTags.IsEmpty() {
-		return e.NotFlexible()
-	}
 	return b
 }
 
-// encodeFlexible is for version 9 and later.
-func (m *ProduceResponsePartitionProduceResponse) encodeFlexible(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.Extend(b, 30)
-	p := codec.LastRun(b, 30)
-	p.PutInt32(0, m.Index)
-	p.PutErrorCode(4, m.ErrorCode)
-	p.PutInt64(6, m.BaseOffset)
-	p.PutInt64(14, m.LogAppendTimeMs)
-	p.PutInt64(22, m.LogStartOffset)
-
+// encodeRecordErrorsFlexible is for an array that has elements.
+func (m *ProduceResponsePartitionProduceResponse) encodeRecordErrorsFlexible(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.RecordErrors))
+	if e.Failed() {
+		return b
+	}
 	for j, list := 0, m.RecordErrors; j < len(list); j++ {
 		elem := &list[j]
 		b = codec.AppendInt32(b, elem.BatchIndex)
@@ -4141,17 +4203,7 @@ func (m *ProduceResponsePartitionProduceResponse) encodeFlexible(e *codec.Encode
 		}
 	}
 
-	b = e.CompactNullString(b, m.ErrorMessage, "ErrorMessage")
-	if version <= 9 {
-		if m.CurrentLeader != nil && !m.CurrentLeader.isDefault() {
-			return e.NotInVersion("CurrentLeader")
-		}
-	}
-
-	if m.CurrentLeader != nil || !m.UnknownTags.IsEmpty() {
-		return m.encodeTags(e, b, version)
-	}
-	return append(b, 0) // no tagged fields
+	return b
 }
 
 // encodeTags appends the tagged fields, except those that have their defaults.
