@@ -62,6 +62,12 @@ func (t *Tracker) Read(ctx context.Context, leader Leader, to routes.Route, offs
 	return records, nil
 }
 
+// KeepsTopic reports whether an empty result at offset leaves t with the topic that it has, so that t
+// does not rely on the route's ID. At 0, t has none.
+func (t *Tracker) KeepsTopic(to routes.Route, offset int64) bool {
+	return offset == 0 || t.read.covers(offset) && t.read.topicID == to.TopicID
+}
+
 // An attempt is one call of Read.
 type attempt struct {
 	leader Leader
