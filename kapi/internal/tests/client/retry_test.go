@@ -35,10 +35,10 @@ func TestLostChangeIsNotResent(t *testing.T) {
 	})
 	n.down[1].Store(true)
 
-	resp, err := kapi.Ask(t.Context(), n.connect(t, 0), &kafka.DeleteGroupsRequest{GroupsNames: []string{"g0", "g1"}})
+	resp, err := kapi.Ask(t.Context(), n.connect(t, 0), &kafka.DeleteGroupsRequest{GroupsNames: []string{"g0", "g1", "g3"}})
 
 	WantError(t, err, io.EOF)
-	WantLog(t, resp, `{Results: [{GroupId: "g0", ErrorCode: NETWORK_EXCEPTION}, {GroupId: "g1"}]}`)
+	WantLog(t, resp, `{Results: [{GroupId: "g0", ErrorCode: NETWORK_EXCEPTION}, {GroupId: "g1"}, {GroupId: "g3", ErrorCode: NETWORK_EXCEPTION}]}`)
 	if lost.Load() != 1 {
 		t.Errorf("g0 was deleted %d times", lost.Load())
 	}
