@@ -35,8 +35,11 @@ func DialTLS(ctx context.Context, dial func(context.Context, string) (net.Conn, 
 	secure := tls.Client(nc, config)
 	if err := secure.HandshakeContext(ctx); err != nil {
 		nc.Close()
-		var notTLS tls.RecordHeaderError
-		if fault.IsDisconnect(err) || errors.As(err, &notTLS) {
+		if fault.IsDisconnect(err) {
+			return nil, fmt.Errorf("TLS handshake with %s: the broker may be down behind a proxy or at its connection limit, "+
+				"or the port may not use TLS: %w", printable.Line(addr), err)
+		}
+		if _, notTLS := errors.AsType[tls.RecordHeaderError](err); notTLS {
 			return nil, fmt.Errorf("TLS handshake with %s: the port may not use TLS: %w", printable.Line(addr), err)
 		}
 		return nil, fmt.Errorf("TLS handshake with %s: %w", printable.Line(addr), fault.Escaped(err)) // err can quote the certificate
