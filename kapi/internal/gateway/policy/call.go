@@ -3,13 +3,11 @@ package policy
 import (
 	"cmp"
 	"errors"
-	"fmt"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi/internal/gateway/names"
 	"github.com/kgen-go/kgen/kapi/internal/shared/apis"
 	"github.com/kgen-go/kgen/kapi/internal/shared/byname"
-	"github.com/kgen-go/kgen/kapi/internal/shared/respond"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
@@ -22,8 +20,6 @@ type Call struct {
 	Key      kafka.Key     // apis.PrivateKey for an API of the program's
 	Version  int16
 	MaxNames int
-
-	Mistake error // for Server.Log, once ToClient has returned
 
 	req    kwire.Message // with the client's names
 	denied []string      // the topics that the request has lost
@@ -52,6 +48,11 @@ var emptyIDRefusals = map[kafka.Key]kerror.Code{
 func (c *Call) ToBroker(h *kafka.RequestHeader, req kwire.Message) (kwire.Message, error) {
 	c.req = req
 	c.Scope = c.Scope.withLastingVerdicts()
+	if c.Key == kafka.KeyJoinGroup || c.Key == kafka.KeySyncGroup {
+		// As in Kafka, members exchange any topic's name. Only the leader watches the group's topics,
+		// so it would never assign one that it has not been told of, even once it may use that.
+		c.Scope = c.Scope.withAnyTopic()
+	}
 
 	if c.Key != apis.PrivateKey { // whose handler knows what it reaches
 		h.UnknownTags = kwire.Tags{}
@@ -110,34 +111,28 @@ func (c *Call) ToClient(whole kwire.Message) (kwire.Message, error) {
 		whole = withoutUnknownTags(whole)
 	}
 
-	var hidden kwire.NullString
+	var hasLostName bool
 	resp, err := names.Rename(whole, c.req, c.Version, func(kind kreflect.Entity, name string) (renamed string, keep bool) {
-		if renamed, keep = c.Scope.toClient(kind, name); !keep {
-			hidden = kwire.StringOf(name)
-		}
+		renamed, keep = c.Scope.toClient(kind, name)
+		hasLostName = hasLostName || !keep
 		return renamed, keep
 	})
 	if err != nil {
 		return nil, err
 	}
-	return c.complete(resp, hidden)
+	return c.complete(resp, hasLostName)
 }
 
 // complete keeps the client's copy of a response from misleading it by what it omits, and from showing a name
-// outside the fields for names. hidden is a name that the copy has lost, if there is any.
-func (c *Call) complete(resp kwire.Message, hidden kwire.NullString) (kwire.Message, error) {
+// outside the fields for names.
+func (c *Call) complete(resp kwire.Message, hasLostName bool) (kwire.Message, error) {
 	switch {
 	case c.Key == kafka.KeyMetadata:
 		failHiddenTopics(resp, c.req, c.denied)
 	case len(c.denied) > 0:
 		return resp, c.failDeniedTopics(resp)
-	case c.Key == kafka.KeyFetch && hidden.Valid:
+	case c.Key == kafka.KeyFetch && hasLostName:
 		c.Session.id = 0 // so the client must name its topics again, and learns that it has lost one
-	case c.Key == kafka.KeySyncGroup && hidden.Valid: // or the member would keep partitions that it never reads
-		return respond.FailedRequest(byname.NewLike(resp), c.req, c.Version, kerror.TopicAuthorizationFailed)
-	case c.Key == kafka.KeyJoinGroup && hidden.Valid: // a failure would stop all members
-		group := c.Scope.Prefix + byname.String(byname.Field(c.req, "GroupId")).Value
-		c.Mistake = fmt.Errorf("group %.100q leaves a member's topic unread, because its leader may not use %.249q", group, hidden.Value)
 
 	case c.Key == kafka.KeyCreateTopics:
 		c.Scope.hideCollisions(resp)

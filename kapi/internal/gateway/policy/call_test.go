@@ -192,19 +192,22 @@ func TestAllowIsAskedOnceAboutEachName(t *testing.T) {
 	}
 }
 
-func TestHiddenTopicInAnAssignmentFailsSyncGroup(t *testing.T) {
-	for topic, want := range map[string]kerror.Code{"orders": kerror.None, "secret": kerror.TopicAuthorizationFailed} {
-		call := newCall(Scope{Allow: allButSecret}, kafka.KeySyncGroup, 3)
-		assignment, _ := kwire.AppendVersioned(nil, &kafka.ConsumerProtocolAssignment{
-			AssignedPartitions: []kafka.ConsumerProtocolAssignmentTopicPartition{{Topic: topic}},
-		}, 0)
-
-		call.ToBroker(new(kafka.RequestHeader), kafka.NewSyncGroupRequest())
-		resp, err := call.ToClient(&kafka.SyncGroupResponse{Assignment: assignment})
-
-		if got, _ := kreflect.ErrorCode(resp); got != want || err != nil {
-			t.Errorf("%s: got %v and %v, want %v", topic, got, err, want)
+func TestAssignmentLosesOnlyTheTopicsOfOtherTenants(t *testing.T) {
+	assignmentOf := func(topics ...string) []byte {
+		var assignment kafka.ConsumerProtocolAssignment
+		for _, topic := range topics {
+			kwire.Add(&assignment.AssignedPartitions).Topic = topic
 		}
+		data, _ := kwire.AppendVersioned(nil, &assignment, 0)
+		return data
+	}
+	call := newCall(Scope{Prefix: "red.", Allow: allButSecret}, kafka.KeySyncGroup, 3)
+
+	call.ToBroker(new(kafka.RequestHeader), kafka.NewSyncGroupRequest())
+	resp, err := call.ToClient(&kafka.SyncGroupResponse{Assignment: assignmentOf("red.orders", "blue.plans", "red.secret")})
+
+	if diff := cmp.Diff(&kafka.SyncGroupResponse{Assignment: assignmentOf("orders", "secret")}, resp); diff != "" || err != nil {
+		t.Errorf("got %v, and this response (-want +got):\n%s", err, diff)
 	}
 }
 

@@ -46,6 +46,15 @@ func (s Scope) withLastingVerdicts() Scope {
 	return s
 }
 
+// withAnyTopic returns a copy of s that allows every topic of the tenant. It still asks Allow, so that a rule
+// that needs an unknown user disconnects the client before it joins a group.
+func (s Scope) withAnyTopic() Scope {
+	if allow := s.Allow; allow != nil {
+		s.Allow = func(kind kreflect.Entity, name string) bool { return allow(kind, name) || kind == kreflect.TopicName }
+	}
+	return s
+}
+
 // excludesTopic reports whether the client may not use a topic, whatever Allow says.
 func (s Scope) excludesTopic(name string) bool {
 	switch name {

@@ -36,6 +36,8 @@ type sharedBroker struct {
 	own   neighbor.Names // red's, as the broker knows them
 	inert []string
 
+	membersAreFree bool // to exchange blue's topic in JoinGroup and SyncGroup, as they are behind Allow
+
 	mu      sync.Mutex
 	arrived bool // since the last take
 	touched bool // blue's state
@@ -61,6 +63,9 @@ func (b *sharedBroker) respond(h *Header, req kwire.Message) kwire.Message {
 		return resp
 	}
 	resp := withBlue(key, version, b.own)
+	if b.membersAreFree && (key == kafka.KeyJoinGroup || key == kafka.KeySyncGroup) {
+		neighbor.SetMemberTopics(resp, b.own.Topic)
+	}
 	for s := range neighbor.Slots(resp, version) {
 		if touches && s.GoName == "ErrorMessage" {
 			s.SetText("It conflicts with " + blue.Content)
@@ -78,7 +83,7 @@ func hasOtherProtocol(req kwire.Message, version int16) bool {
 // touchesBlue reports whether a broker would apply a request to anything of blue's, other than to list it.
 func (b *sharedBroker) touchesBlue(key kafka.Key, req kwire.Message, version int16) bool {
 	for data := range kapi.Embedded(req) {
-		if bytes.Contains(*data.Bytes, []byte("\x00\x0a"+blue.Topic)) {
+		if !b.membersAreFree && bytes.Contains(*data.Bytes, []byte("\x00\x0a"+blue.Topic)) {
 			return true
 		}
 	}
@@ -163,6 +168,8 @@ func findLeaks(t *testing.T, policy kapi.Gateway, prefix string) (leaks []leak) 
 	broker := &sharedBroker{
 		own:   neighbor.Names{Topic: prefix + redNames.Topic, Group: prefix + redNames.Group, TransactionalID: prefix + redNames.TransactionalID},
 		inert: entriesOf(inertFields),
+
+		membersAreFree: policy.Allow != nil,
 	}
 	gateway := newPipedGateway(t, policy, broker.respond)
 	offered, probes := gateway.offered(), 0
