@@ -72,8 +72,8 @@ func findPlaces(t reflect.Type, s *kreflect.Struct, hasKeys bool) (places []plac
 		switch typeField, isResource := resourceTypeField(f); {
 		case f.Struct != nil:
 			p.inner = findPlaces(goField.Type, f.Struct, hasKeys)
-		case isResource:
-			p.resourceType, p.kind = byname.PathOf(t, typeField), markedKind(f)
+		case isResource && markedKind(f) == "": // a fork's resource types need not be Kafka's
+			p.resourceType = byname.PathOf(t, typeField)
 		default:
 			p.isKey, p.kind = isCoordinatorKey(f), markedKind(f)
 		}

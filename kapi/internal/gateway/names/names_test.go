@@ -166,6 +166,30 @@ func TestRenameRemovesElementsFromItsCopy(t *testing.T) {
 	}
 }
 
+func TestMarkDecidesOverTheResourceTypeOfAFork(t *testing.T) {
+	type request struct {
+		ResourceTypeText   string
+		ResourceNameText   string
+		ResourceTypeNumber int8
+		ResourceNameNumber string
+	}
+	schema := &kreflect.Struct{Fields: []*kreflect.Field{
+		{GoName: "ResourceTypeText", Kind: kreflect.String},
+		{GoName: "ResourceNameText", Kind: kreflect.String, Entity: kreflect.TopicName},
+		{GoName: "ResourceTypeNumber", Kind: kreflect.Int8},
+		{GoName: "ResourceNameNumber", Kind: kreflect.String, Entity: kreflect.TopicName},
+	}}
+	const ownType = 100
+	got := request{"queue", "orders", ownType, "orders"}
+
+	r := renamer{rename: renameOrders}
+	r.fields(reflect.ValueOf(&got).Elem(), findPlaces(reflect.TypeOf(got), schema, false))
+
+	if diff := cmp.Diff(request{"queue", "ORDERS", ownType, "ORDERS"}, got); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
+
 func TestRenameFindsResourcesOfAFork(t *testing.T) {
 	type request struct {
 		ResourceTypeList   int8
