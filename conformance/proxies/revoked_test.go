@@ -42,10 +42,10 @@ func testRevocation(t *testing.T, admin *kapi.Cluster, broker string) {
 		"Allow": {startGateway(t, kapi.Gateway{Allow: allow}, broker), func(_ *testing.T, topic string) { revoked.Store(topic, true) }},
 	}
 	clients := map[string]struct {
-		run       func(t *testing.T, addr, name string, revoke func()) (output string)
-		protocols []string
+		run    func(t *testing.T, addr, name string, revoke func()) (output string)
+		groups []string // the ends of their IDs
 	}{
-		"java":     {loseTopicWithJava, []string{"classic", "consumer"}},
+		"java":     {loseTopicWithJava, []string{"classic", "consumer", "rejoining"}},
 		"franz-go": {loseTopicWithFranzGo, []string{"classic"}},
 	}
 
@@ -63,13 +63,13 @@ func testRevocation(t *testing.T, admin *kapi.Cluster, broker string) {
 					writePear(t, admin, lost) // a gateway sees a topic of a fetch session only when it has records
 				})
 
-				want := "kept acknowledged: 50\nlost refused: 50\n" + strings.Repeat("consumed: 50\ncommit: refused\n", len(client.protocols))
+				want := "kept acknowledged: 50\nlost refused: 50\n" + strings.Repeat("consumed: 50\ncommit: refused\n", len(client.groups))
 				if diff := cmp.Diff(want, got); diff != "" {
 					t.Errorf("the output differs (-want +got):\n%s", diff)
 				}
-				for _, protocol := range client.protocols {
-					if diff := cmp.Diff(map[string]int64{kept: 1 + laterRecords}, commitsOf(t, admin, name+"-"+protocol)); diff != "" {
-						t.Errorf("the commits with the protocol %s differ (-want +got):\n%s", protocol, diff)
+				for _, group := range client.groups {
+					if diff := cmp.Diff(map[string]int64{kept: 1 + laterRecords}, commitsOf(t, admin, name+"-"+group)); diff != "" {
+						t.Errorf("the commits of the group %s differ (-want +got):\n%s", group, diff)
 					}
 				}
 			})

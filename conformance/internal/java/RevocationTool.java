@@ -3,6 +3,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -17,7 +18,10 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * Uses the topics NAME-kept and NAME-lost as alice, prints "ready", and waits for the end of its standard input. By then,
- * it must have lost the second topic. It uses both again, and prints the results. Its groups are NAME-PROTOCOL.
+ * it must have lost the second topic. It uses both again, and prints the results.
+ *
+ * <p>Its groups are NAME-classic and NAME-consumer, after their protocols, and NAME-rejoining. The member of the last
+ * is a classic one that soon refreshes its metadata, and so must join again while it subscribes to the lost topic.
  *
  * <p>Usage: RevocationTool ADDRESS NAME RECORDS
  */
@@ -25,12 +29,14 @@ public final class RevocationTool {
     private static final Duration POLL = Duration.ofMillis(100);
 
     private final String address, name, kept, lost;
+    private final TopicPartition keptPartition;
 
     private RevocationTool(String address, String name) {
         this.address = address;
         this.name = name;
         kept = name + "-kept";
         lost = name + "-lost";
+        keptPartition = new TopicPartition(kept, 0);
     }
 
     public static void main(String[] args) throws Exception {
@@ -38,18 +44,25 @@ public final class RevocationTool {
     }
 
     private void run(int records) throws Exception {
-        try (var producer = producer(); var classic = consumer("classic"); var modern = consumer("consumer")) {
-            List<KafkaConsumer<String, String>> consumers = List.of(classic, modern);
+        try (var producer = producer();
+             var classic = consumer("classic", Map.of("group.protocol", "classic"));
+             var modern = consumer("consumer", Map.of("group.protocol", "consumer"));
+             var rejoining = consumer("rejoining", Map.of("group.protocol", "classic", "metadata.max.age.ms", 1000))) {
+            List<KafkaConsumer<String, String>> consumers = List.of(classic, modern, rejoining);
             produce(producer, 1);
             for (var consumer : consumers) {
                 for (int count = 0; count < 2; ) {
                     count += consumer.poll(POLL).count();
                 }
             }
+            rejoining.commitSync(Map.of(keptPartition, new OffsetAndMetadata(1))); // it resumes there after it has joined again
             System.out.println("ready");
             System.in.readAllBytes();
 
             consumers.forEach(this::awaitRefusal);
+            while (!rejoining.assignment().equals(Set.of(keptPartition))) {
+                pollKept(rejoining);
+            }
             produce(producer, records).forEach((outcome, count) -> System.out.println(outcome + ": " + count));
             for (var consumer : consumers) {
                 System.out.println("consumed: " + consume(consumer, records));
@@ -93,17 +106,22 @@ public final class RevocationTool {
     private int consume(KafkaConsumer<String, String> consumer, int records) {
         int count = 0;
         while (count < records) {
-            try {
-                count += consumer.poll(POLL).records(new TopicPartition(kept, 0)).size();
-            } catch (TopicAuthorizationException e) {
-                requireOnlyLost(e);
-            }
+            count += pollKept(consumer);
         }
         return count;
     }
 
+    /** Returns the number of records from the kept topic. */
+    private int pollKept(KafkaConsumer<String, String> consumer) {
+        try {
+            return consumer.poll(POLL).records(keptPartition).size();
+        } catch (TopicAuthorizationException e) {
+            requireOnlyLost(e);
+            return 0;
+        }
+    }
+
     private String commit(KafkaConsumer<String, String> consumer) {
-        TopicPartition keptPartition = new TopicPartition(kept, 0);
         try {
             consumer.commitSync(Map.of(
                 keptPartition, new OffsetAndMetadata(consumer.position(keptPartition)),
@@ -126,12 +144,12 @@ public final class RevocationTool {
         return new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     }
 
-    private KafkaConsumer<String, String> consumer(String protocol) {
+    private KafkaConsumer<String, String> consumer(String group, Map<String, Object> settings) {
         Map<String, Object> config = config(Map.of(
-            "group.id", name + "-" + protocol,
-            "group.protocol", protocol,
+            "group.id", name + "-" + group,
             "auto.offset.reset", "earliest",
             "enable.auto.commit", false));
+        config.putAll(settings);
         var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
         consumer.subscribe(List.of(kept, lost));
         return consumer;

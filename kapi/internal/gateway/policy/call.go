@@ -48,11 +48,10 @@ var emptyIDRefusals = map[kafka.Key]kerror.Code{
 func (c *Call) ToBroker(h *kafka.RequestHeader, req kwire.Message) (kwire.Message, error) {
 	c.req = req
 	c.Scope = c.Scope.withLastingVerdicts()
-	if c.Key == kafka.KeyJoinGroup || c.Key == kafka.KeySyncGroup {
-		// As in Kafka, members exchange any topic's name. Only the leader watches the group's topics,
-		// so it would never assign one that it has not been told of, even once it may use that.
-		c.Scope = c.Scope.withAnyTopic()
-	}
+
+	// As in Kafka, members exchange any topic's name. Only the leader watches the group's topics,
+	// so it would never assign a topic that was hidden from it, even once it may use the topic.
+	c.Scope.hasAnyTopic = c.Key == kafka.KeyJoinGroup || c.Key == kafka.KeySyncGroup
 
 	if c.Key != apis.PrivateKey { // whose handler knows what it reaches
 		h.UnknownTags = kwire.Tags{}

@@ -13,6 +13,10 @@ import (
 type Scope struct {
 	Prefix string                                       // of those names at the broker; see PrefixOf
 	Allow  func(kind kreflect.Entity, name string) bool // may be nil
+
+	// hasAnyTopic admits every topic with the prefix. Allow is still asked, so that a rule that needs
+	// an unknown user disconnects the client before it joins a group.
+	hasAnyTopic bool
 }
 
 // PrefixOf returns the prefix of a tenant's names. No prefix starts with another, even though Kafka takes . and _ for equal.
@@ -46,15 +50,6 @@ func (s Scope) withLastingVerdicts() Scope {
 	return s
 }
 
-// withAnyTopic returns a copy of s that allows every topic of the tenant. It still asks Allow, so that a rule
-// that needs an unknown user disconnects the client before it joins a group.
-func (s Scope) withAnyTopic() Scope {
-	if allow := s.Allow; allow != nil {
-		s.Allow = func(kind kreflect.Entity, name string) bool { return allow(kind, name) || kind == kreflect.TopicName }
-	}
-	return s
-}
-
 // excludesTopic reports whether the client may not use a topic, whatever Allow says.
 func (s Scope) excludesTopic(name string) bool {
 	switch name {
@@ -68,10 +63,12 @@ func (s Scope) excludesTopic(name string) bool {
 
 // has reports whether the client may use a name, which has no prefix.
 func (s Scope) has(kind kreflect.Entity, name string) bool {
-	if kind == kreflect.TopicName && s.excludesTopic(name) {
-		return false
+	isTopic := kind == kreflect.TopicName
+	if isTopic && s.excludesTopic(name) {
+		return s.hasAnyTopic
 	}
-	return s.Allow == nil || s.Allow(kind, name)
+	isAllowed := s.Allow == nil || s.Allow(kind, name)
+	return isAllowed || isTopic && s.hasAnyTopic
 }
 
 func (s Scope) toClient(kind kreflect.Entity, name string) (renamed string, keep bool) {
