@@ -49,11 +49,12 @@ func TestFollowers(t *testing.T) {
 			test(op, c)
 		})
 	}
-	var quota sync.WaitGroup // it mostly waits, and has its own topic
-	quota.Go(func() { t.Run("quota", func(t *testing.T) { testReadersUnderQuota(t, brokers.Brokers[1].Addr) }) })
+	var slow sync.WaitGroup // these tests mostly wait, and have their own topics
+	slow.Go(func() { t.Run("quota", func(t *testing.T) { testReadersUnderQuota(t, brokers.Brokers[1].Addr) }) })
+	slow.Go(func() { t.Run("slow link", func(t *testing.T) { testReaderOnSlowLink(t, brokers.Brokers[1].Addr) }) })
 	run("elections", testFollowersOfCleanElections)
 	run("compaction", testFollowersOfCompaction)
-	quota.Wait()
+	slow.Wait()
 	run("replacements", testFollowersOfReplacements) // last, because it removes a broker
 }
 

@@ -15,6 +15,7 @@ import (
 	"github.com/kgen-go/kgen/kapi"
 	. "github.com/kgen-go/kgen/kapi/internal/tests/kapitest"
 	"github.com/kgen-go/kgen/kerror"
+	"github.com/kgen-go/kgen/kwire/records"
 )
 
 func TestLookupIsCanceledWithItsConnection(t *testing.T) {
@@ -165,6 +166,33 @@ func TestRequestIsNotServedAfterCloseDuringItsCheck(t *testing.T) {
 			t.Error("the handler has got the request")
 		}
 	})
+}
+
+// A write that went on would keep Server.Lock from other clients. If its batch has no sequence
+// numbers, it would also land behind the resend, and behind the producer's later batches.
+func TestDisconnectCancelsProduceAtOnce(t *testing.T) {
+	unnumbered := SequencedRequest(-1, 0, 1)
+	unnumbered.TopicData[0].PartitionData[0].Records = Must(records.Build(nil, records.Record{}))
+
+	for name, req := range map[string]*kafka.ProduceRequest{"numbered": SequencedRequest(-1, 0, 1), "unnumbered": unnumbered} {
+		RunInBubble(t, name, func(t *testing.T) {
+			s, isCanceled := new(kapi.Server), false
+			kapi.HandleContext(s, func(ctx context.Context, _ *Header, _ *kafka.ProduceRequest, _ *kafka.ProduceResponse) error {
+				<-ctx.Done()
+				isCanceled = true
+				return ctx.Err()
+			})
+			c := NewPipeClient(t, s)
+			c.Post(RequestFrameOf(req, 9))
+			synctest.Wait()
+
+			c.Close()
+
+			if synctest.Wait(); !isCanceled {
+				t.Error("the handler is still running")
+			}
+		})
+	}
 }
 
 // The client has closed only its side, and would take the response for that of the first request.

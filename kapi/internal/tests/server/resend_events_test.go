@@ -239,3 +239,41 @@ func TestRestoreKeepsThePromisedNumberOfPairs(t *testing.T) {
 		s.want(t)
 	})
 }
+
+// A log can have more producers than the server remembers, and its records can have old times.
+func TestRestoreKeepsTheNewestOfTooManyProducers(t *testing.T) {
+	const producers = 140_000 // the table may hold twice what it promises
+	synctest.Test(t, func(t *testing.T) {
+		s, lastWeek := newStoringServer(noDelay), time.Now().AddDate(0, 0, -7).UnixMilli()
+		var newest *kafka.ProduceRequest
+		for id := range int64(producers) {
+			newest = requestAt(lastWeek, id, 0, "pear")
+			s.Restore("orders", kwire.UUID{1}, 0, id, newest.TopicData[0].PartitionData[0].Records)
+		}
+
+		s.produce(t, newest, 9)
+
+		s.want(t)
+	})
+}
+
+// The resend arrives first while the node still refuses the partition's batches, and again once it has restored them.
+func TestBatchThatIsRefusedDuringATakeoverIsNotStoredAgain(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newStoringServer(func(attempt int) error {
+			if attempt == 1 {
+				return kerror.NotLeaderOrFollower.Err()
+			}
+			return nil
+		})
+		c := NewPipeClient(t, &s.Server)
+		c.Post(sequencedFrame(0))
+		WantCodes(t, c.ProduceCodes(1), kerror.NotLeaderOrFollower)
+
+		s.restore(0)
+		c.Post(sequencedFrame(0), sequencedFrame(1))
+
+		WantCodes(t, c.ProduceCodes(2), kerror.None, kerror.None)
+		s.want(t, 1)
+	})
+}
