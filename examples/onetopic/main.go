@@ -56,6 +56,7 @@ func describe(addr *net.TCPAddr, req *kafka.MetadataRequest, resp *kafka.Metadat
 	for i := range resp.Topics { // prefilled from the request
 		switch topic := &resp.Topics[i]; topic.Name.Value {
 		case "orders":
+			topic.TopicId = kwire.UUID{1} // give each topic its own permanent ID
 			partition := kwire.Add(&topic.Partitions)
 			partition.LeaderId, partition.ReplicaNodes, partition.IsrNodes = nodeID, []int32{nodeID}, []int32{nodeID}
 		default:
