@@ -208,3 +208,13 @@ func TestDecodeCapture(t *testing.T) {
 		t.Errorf("as JSON:\n%s", calls)
 	}
 }
+
+func TestCaptureUnderANameGetsAdvice(t *testing.T) {
+	path := captureOf(t, "> 00000016 000c 0000 00000002 0002 6d65 0001 67 00000007 0001 6d")
+
+	_, stderr, code := runHere("decode", "-message", "HeartbeatResponse", "-version", "0", path)
+
+	if want := "to read this packet capture, omit -message and -version"; code != 1 || !strings.Contains(stderr, want) {
+		t.Errorf("decode exits with %d and prints %q, want 1 and %q", code, stderr, want)
+	}
+}

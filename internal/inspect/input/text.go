@@ -3,6 +3,7 @@ package input
 import (
 	"bufio"
 	"bytes"
+	"fmt"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -37,7 +38,7 @@ func asText(text []byte) (string, kind) {
 	found, spaces := asciiText, false
 	plain := strings.Map(func(c rune) rune {
 		switch {
-		case c > 0x7f && unicode.Is(unicode.Zs, c): // web pages and chats replace spaces
+		case isOtherSpace(c):
 			spaces = true
 			return ' '
 		case c == '\n', c == '\r', c == '\t':
@@ -59,6 +60,29 @@ func asText(text []byte) (string, kind) {
 		found = nonASCIIText // the space may be one of the bytes
 	}
 	return plain, found
+}
+
+// isOtherSpace reports whether c is one of the characters by which web pages and chats replace spaces.
+func isOtherSpace(c rune) bool { return c > unicode.MaxASCII && unicode.Is(unicode.Zs, c) }
+
+// foreignError returns the error for data of the kind nonASCIIText. It names the first character that is to blame.
+func foreignError(data []byte) error {
+	text, _ := toUTF8(data)
+	at := bytes.IndexFunc(text, func(c rune) bool { return c > '~' && !isOtherSpace(c) })
+	if at < 0 {
+		at = bytes.IndexFunc(text, isOtherSpace)
+	}
+
+	before := text[:at]
+	line := 1 + bytes.Count(before, []byte("\n"))
+	column := 1 + utf8.RuneCount(before[bytes.LastIndexByte(before, '\n')+1:])
+	c, _ := utf8.DecodeRune(text[at:])
+
+	advice := "remove or replace it"
+	if c == '…' {
+		advice = "it may stand for bytes that were left out, so copy them from where they are shown in full"
+	}
+	return fmt.Errorf("the character %q in line %d, column %d is not valid in any form; %s", c, line, column, advice)
 }
 
 // toUTF8 returns the text in data, with a control character for each invalid byte.

@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"runtime/debug"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/kgen-go/kgen/cmd/internal/base"
@@ -131,48 +130,20 @@ func loadSet(opts load.ReadOptions, std base.Stdio) (layout.Set, error) {
 	return layout.Set{Name: name, Set: set, Files: files, HasHistory: opts.History}, nil
 }
 
-// findMessages looks up a message name, an API name or an API key. The error
-// suggests a similar name.
+// findMessages is like [layout.Catalog.Find], for a name on the command line.
 func findMessages(catalog *layout.Catalog, name string) ([]*model.Message, error) {
-	if found := catalog.Messages(name); len(found) > 0 {
-		return found, nil
-	}
-
-	if key, err := strconv.ParseInt(name, 10, 16); err == nil {
-		var found []*model.Message
-		for _, t := range []model.MessageType{model.Request, model.Response} {
-			if m := catalog.ByKey(t, int16(key)); m != nil {
-				found = append(found, m)
-			}
-		}
-		if len(found) > 0 {
-			return found, nil
-		}
-		return nil, base.Usagef("no API has the key %s", name)
-	}
-
-	return nil, base.Usagef("unknown message or API %q%s", name, base.Suggest(name, messageNames(catalog)))
-}
-
-// messageNames returns the names of all APIs and messages.
-func messageNames(catalog *layout.Catalog) []string {
-	var names []string
-	for _, set := range catalog.Sets {
-		for _, m := range set.Messages {
-			names = append(names, m.APIName(), m.Name)
-		}
-	}
-	return names
-}
-
-// findMessage returns the message called name.
-func findMessage(catalog *layout.Catalog, name string) (*model.Message, error) {
-	found, err := findMessages(catalog, name)
+	found, err := catalog.Find(name)
 	if err != nil {
-		return nil, err
+		return nil, base.Usagef("%w", err)
 	}
-	if len(found) > 1 {
-		return nil, base.Usagef("%q is an API; use %s or %s", name, found[0].Name, found[1].Name)
+	return found, nil
+}
+
+// findMessage is like [layout.Catalog.FindOne], for a name on the command line.
+func findMessage(catalog *layout.Catalog, name string) (*model.Message, error) {
+	m, err := catalog.FindOne(name)
+	if err != nil {
+		return nil, base.Usagef("%w", err)
 	}
-	return found[0], nil
+	return m, nil
 }

@@ -88,8 +88,8 @@ func (opts *decodeOptions) open(std base.Stdio) (*source, error) {
 	}
 
 	in := &source{name: opts.file, data: text, Reader: bytes.NewReader(text), Closer: io.NopCloser(nil)}
-	if opts.message == "" && (opts.in == string(input.Auto) || opts.in == string(input.Raw)) {
-		in.kind = datadir.Recognize(strings.TrimPrefix(opts.file, "-"), text)
+	if opts.message == "" {
+		in.kind = opts.recognize(text)
 	}
 	if in.kind != datadir.Unknown {
 		name := opts.file
@@ -99,6 +99,14 @@ func (opts *decodeOptions) open(std base.Stdio) (*source, error) {
 		fmt.Fprintf(std.Err, "%s: %s\n", printable.Line(name), in.kind)
 	}
 	return in, nil
+}
+
+// recognize returns the kind of file as which decode reads data without -message.
+func (opts *decodeOptions) recognize(data []byte) datadir.Kind {
+	if opts.in != string(input.Auto) && opts.in != string(input.Raw) {
+		return datadir.Unknown
+	}
+	return datadir.Recognize(strings.TrimPrefix(opts.file, "-"), data)
 }
 
 // openStream opens the file named by -pcap or -log, which need not fit in

@@ -3,9 +3,11 @@ package inspectcmd
 import (
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/kgen-go/kgen/cmd/internal/base"
 	"github.com/kgen-go/kgen/internal/inspect"
+	"github.com/kgen-go/kgen/internal/inspect/advice"
 	"github.com/kgen-go/kgen/internal/inspect/input"
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 )
@@ -22,35 +24,50 @@ func printMessages(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio,
 		return errors.New("the input is empty")
 	}
 
-	parts := selectParts(opts.header, opts.frame || opts.message == "")
-	hints := inspect.Hints{Version: opts.version.Version, HasVersion: opts.version.Given, Parts: parts}
+	in := advice.Input{
+		Bytes: src,
+		Hints: inspect.Hints{
+			Version:    opts.version.Version,
+			HasVersion: opts.version.Given,
+			Parts:      selectParts(opts.header, opts.frame),
+		},
+	}
 	if opts.message != "" {
-		hints.Message, err = findMessage(catalog, opts.message)
+		in.File = opts.recognize(text)
+		in.Hints.Message, err = findMessage(catalog, opts.message)
 		if err != nil {
 			return err
 		}
 	}
 
 	p := &printer{opts: &opts.printOptions, palette: palette(opts.color, std.Out), std: std}
-	suggest := &suggester{
-		PrefixAdviser: inspect.PrefixAdviser{Catalog: catalog, Hints: hints, Option: "-version"},
-		input:         src,
-	}
-	for decoded, err := range inspect.Messages(catalog, src, hints, opts.decodeOptions()) {
+	for result, err := range advice.Messages(catalog, in, decodeFlags, opts.decodeOptions()) {
 		if err != nil {
-			return suggest.annotate(err)
-		}
-		if err := p.print(catalog, decoded); err != nil {
 			return err
 		}
-		for _, note := range []string{suggest.adviseOn(decoded), suggest.Note(decoded)} {
-			if note != "" {
-				fmt.Fprintf(std.Err, "kgen-inspect: %s\n", note)
-			}
+		if err := p.print(catalog, result.Decoded); err != nil {
+			return err
 		}
-		suggest.advance(decoded)
+		for _, note := range result.Notes {
+			fmt.Fprintf(std.Err, "kgen-inspect: %s\n", note)
+		}
 	}
 	return errIfFound(p.found)
+}
+
+// decodeFlags has the words for advice on the flags of decode.
+var decodeFlags = &advice.Controls{
+	Message: "-message",
+	Version: "-version",
+	Parts:   map[layout.Parts]string{layout.WithHeader: "-header", layout.WholeFrame: "-frame"},
+	Join: func(message, parts, version string) string {
+		return strings.Join(strings.Fields(message+" "+parts+" "+version), " ")
+	},
+	Set:          "pass",
+	Unset:        "omit",
+	NameMessage:  "for a response or another message, use -message and its name",
+	OlderSchemas: "pass older schemas with -schemas",
+	OtherSchemas: "for another Kafka release or a fork, pass its schemas with -schemas",
 }
 
 // selectParts returns the parts that the flags -header and -frame select.

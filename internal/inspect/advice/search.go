@@ -1,21 +1,20 @@
-package inspectcmd
+package advice
 
 import (
 	"slices"
 
-	"github.com/kgen-go/kgen/internal/inspect"
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model"
 )
 
-// This file finds the flags with which the input of decode is valid, by decoding it in
+// This file finds the settings with which the input is valid, by decoding it in
 // every way. For example, these bytes are a HeartbeatResponse with two choices of parts:
 //
 //	                      00000006         00000005         001b
 //	-frame -version 0     size             correlation ID   error code
 //	-header -version 1    correlation ID   throttle time    error code
 //
-// Each of the two is a fit. decode_advice.go puts the fits into words.
+// Each of the two is a fit. wording.go puts the fits into words.
 //
 // The searches take the bytes of the message that is in doubt as current; see bytesToTry.
 
@@ -38,26 +37,26 @@ type fit struct {
 // bytesToTry returns the bytes that make one message with the given parts, and whether
 // they are cheap enough to search. Only frames have sizes that divide the input, so with
 // other parts all of it is a single message.
-func (s *suggester) bytesToTry(parts layout.Parts, current []byte) (src []byte, affordable bool) {
+func (a *adviser) bytesToTry(parts layout.Parts, current []byte) (src []byte, affordable bool) {
 	if parts == layout.WholeFrame {
-		return current, len(current) <= inspect.MaxSearched
+		return current, len(current) <= maxSearched
 	}
 
 	// Trying the whole input again for each message would take quadratic time.
-	isFirstMessage := s.offset == 0
-	return s.input, isFirstMessage && len(s.input) <= inspect.MaxSearched
+	isFirstMessage := a.offset == 0
+	return a.input, isFirstMessage && len(a.input) <= maxSearched
 }
 
 // fitsOf returns a fit for each of the tried parts with which the input is a valid m.
 // It skips parts that are too costly to search.
-func (s *suggester) fitsOf(m *model.Message, current []byte, tried ...layout.Parts) []fit {
+func (a *adviser) fitsOf(m *model.Message, current []byte, tried ...layout.Parts) []fit {
 	var fits []fit
 	for _, parts := range tried {
-		src, affordable := s.bytesToTry(parts, current)
+		src, affordable := a.bytesToTry(parts, current)
 		if !affordable {
 			continue
 		}
-		if versions, _ := s.Catalog.ValidVersions(m, src, parts); len(versions) > 0 {
+		if versions, _ := a.catalog.ValidVersions(m, src, parts); len(versions) > 0 {
 			fits = append(fits, fit{message: m, parts: parts, versions: versions})
 		}
 	}
@@ -73,12 +72,12 @@ type fitGroup struct {
 
 // searchAll tries every response and request with the tried parts. It returns the groups
 // in the order in which they are suggested.
-func (s *suggester) searchAll(current []byte, tried []layout.Parts) []fitGroup {
-	isOneFrame := layout.ClaimedSize(s.input) == int64(len(s.input))
+func (a *adviser) searchAll(current []byte, tried []layout.Parts) []fitGroup {
+	isOneFrame := layout.ClaimedSize(a.input) == int64(len(a.input))
 
 	var groups []fitGroup
 	for _, parts := range tried {
-		responses := s.searchType(model.Response, parts, current)
+		responses := a.searchType(model.Response, parts, current)
 		if isOneFrame && parts == layout.WholeFrame && responses.tooMany {
 			// It is some response frame, and other parts fit only by chance.
 			return []fitGroup{responses}
@@ -89,24 +88,40 @@ func (s *suggester) searchAll(current []byte, tried []layout.Parts) []fitGroup {
 	// A request with a header identifies itself, so only plain bodies are left. A frame
 	// is not tried, because it is also a valid body of any message with one bytes field.
 	if !isOneFrame && slices.Contains(tried, layout.BodyOnly) {
-		groups = append(groups, s.searchType(model.Request, layout.BodyOnly, current))
+		groups = append(groups, a.searchType(model.Request, layout.BodyOnly, current))
 	}
 	return groups
 }
 
 // searchType tries every message of type t with the given parts, until too many fit.
-func (s *suggester) searchType(t model.MessageType, parts layout.Parts, current []byte) fitGroup {
+func (a *adviser) searchType(t model.MessageType, parts layout.Parts, current []byte) fitGroup {
 	var fits []fit
-	for _, set := range s.Catalog.Sets {
+	for _, set := range a.catalog.Sets {
 		for _, m := range set.Messages {
 			if m.Type != t {
 				continue
 			}
-			fits = append(fits, s.fitsOf(m, current, parts)...)
+			fits = append(fits, a.fitsOf(m, current, parts)...)
 			if len(fits) > maxSuggestions {
 				return fitGroup{messageType: t, tooMany: true}
 			}
 		}
 	}
 	return fitGroup{messageType: t, fits: fits}
+}
+
+// findRequest returns the request with which the input starts, and its parts. It returns nil
+// unless that request is beyond doubt.
+func (a *adviser) findRequest() (*model.Message, layout.Parts) {
+	for _, parts := range partsWithHeader {
+		src, affordable := a.bytesToTry(parts, a.input[:layout.FrameSize(a.input)])
+		m, version, err := a.catalog.Identify(src, parts)
+		if err != nil || !affordable {
+			continue
+		}
+		if d, err := a.catalog.Decode(src, m, version, parts, layout.Options{}); err == nil && isCertainRequest(d) {
+			return m, parts
+		}
+	}
+	return nil, 0
 }

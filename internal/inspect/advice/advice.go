@@ -1,0 +1,232 @@
+// Package advice tells the user how to decode bytes that may have been misread, for both
+// kgen-inspect decode and the browser decoder. Only a request frame identifies itself, so other
+// bytes are easily read as the wrong message, in the wrong version, or with the wrong parts: as a
+// body, a header and a body, or a whole frame. For example:
+//
+//	$ echo 00000006 00000005 001b | kgen-inspect decode -message HeartbeatResponse -version 0
+//	...
+//	HeartbeatResponse v0: 8 bytes left over
+//	kgen-inspect: the bytes are valid with -frame -version 0, or with -header -version 1, 2 or 3
+//
+// This file decides when to give advice: annotate if a message could not be decoded at all, and
+// notes if it may have been misread. search.go finds the other readings, and wording.go words them
+// in the terms of the user's [Controls]. prefix.go does both for the prefix of a stored message.
+package advice
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"iter"
+
+	"github.com/kgen-go/kgen/internal/inspect"
+	"github.com/kgen-go/kgen/internal/inspect/datadir"
+	"github.com/kgen-go/kgen/internal/inspect/layout"
+)
+
+// Input is what the user has provided.
+type Input struct {
+	Bytes []byte // all messages
+	Hints inspect.Hints
+	// File is the kind of file as which the input would be read if Hints named no message.
+	File datadir.Kind
+}
+
+// A Result is a message, and the advice on how it was read.
+type Result struct {
+	*layout.Decoded
+	Notes []string
+}
+
+// Messages is like [inspect.Messages], but adds advice to each message and to the error.
+func Messages(catalog *layout.Catalog, in Input, controls *Controls, opts layout.Options) iter.Seq2[Result, error] {
+	return func(yield func(Result, error) bool) {
+		a := &adviser{catalog: catalog, controls: controls, input: in.Bytes, hints: in.Hints.Resolved(), file: in.File}
+		for d, err := range inspect.Messages(catalog, in.Bytes, in.Hints, opts) {
+			if err != nil {
+				yield(Result{}, a.annotate(err))
+				return
+			}
+			if !yield(Result{Decoded: d, Notes: a.notes(d)}, nil) {
+				return
+			}
+			a.offset += len(d.Bytes)
+		}
+	}
+}
+
+// An adviser is the state of one iteration.
+type adviser struct {
+	catalog  *layout.Catalog
+	controls *Controls
+	input    []byte
+	hints    inspect.Hints
+	file     datadir.Kind
+
+	offset   int // of the current message in input
+	searches int // how often adviseOnRequest has tried every schema
+}
+
+const (
+	// maxSearched limits the bytes for which other readings are tried, because such a search tries every version.
+	maxSearched = 64 << 10
+	// maxSearches limits the frames for which every schema is tried, which is slow.
+	maxSearches = 32
+)
+
+// annotate adds advice to an error from [inspect.Messages].
+func (a *adviser) annotate(err error) error {
+	var failed *inspect.Error
+	if !errors.As(err, &failed) {
+		return err
+	}
+	if unnamed := a.withoutName(); unnamed != "" {
+		return fmt.Errorf("%w; %s", err, joinAdvice(a.asNamed(failed.Bytes), unnamed))
+	}
+
+	// Other schemas come last, because a wrong reading is the more likely cause.
+	err = a.withOtherReadings(err, failed)
+	if errors.As(err, new(layout.NotInSchemasError)) {
+		return fmt.Errorf("%w; %s", err, a.controls.OtherSchemas)
+	}
+	return err
+}
+
+// withOtherReadings adds the settings to err that may decode the failed bytes.
+func (a *adviser) withOtherReadings(err error, failed *inspect.Error) error {
+	named := a.hints.Message // by the user, or nil
+
+	switch {
+	case errors.Is(err, layout.ErrRemoved):
+		tried := allParts
+		if inspect.HasReadableClientID(failed.Bytes, a.hints.Parts) {
+			tried = []layout.Parts{a.hints.Parts} // other parts would fit only by chance
+		}
+		return fmt.Errorf("%w; %s", err, joinAdvice(a.controls.OlderSchemas, a.asAnyMessage(failed.Bytes, tried)))
+
+	case named == nil:
+		return fmt.Errorf("%w; %s", err, cmp.Or(a.asAnyMessage(failed.Bytes, allParts), a.controls.NameMessage))
+
+	case errors.Is(err, layout.ErrAmbiguous): // valid with and without a stored prefix
+		return a.withBothReadings(err, failed.Stored)
+
+	case errors.Is(err, layout.ErrNoVersion):
+		if settings := a.settingsForNamed(failed.Bytes, allParts); settings != "" {
+			return fmt.Errorf("%w; they are valid with %s", err, settings)
+		}
+		setVersion := fmt.Sprintf("%s %s (%s)", a.controls.Set, a.controls.Version, named.Valid)
+		return fmt.Errorf("%w; %s", err, joinAdvice(setVersion, a.prefixRemark()))
+	}
+
+	return fmt.Errorf("%w%s", err, introduce("; ", a.asNamed(failed.Bytes)))
+}
+
+// notes returns all advice on the current message, d.
+func (a *adviser) notes(d *layout.Decoded) []string {
+	if !d.OK() {
+		if unnamed := a.withoutName(); unnamed != "" {
+			return nonEmpty(a.asNamed(d.Bytes), unnamed)
+		}
+	}
+
+	readings := a.adviseOn(d)
+	return nonEmpty(a.adviseOnCut(d, readings), readings, a.prefixNote(d))
+}
+
+// adviseOnCut returns the advice for a frame that ends before its size says, given the other
+// readings of the current message, d. If the size is the only fault, that fault says so itself.
+func (a *adviser) adviseOnCut(d *layout.Decoded, readings string) string {
+	size := layout.ClaimedSize(d.Bytes)
+	endsEarly := d.Fault != nil && d.Fault.Short
+	if !endsEarly || d.Parts != layout.WholeFrame || size <= int64(len(d.Bytes)) {
+		return ""
+	}
+
+	// Bytes that have no size at all usually seem to start with a large one.
+	isNamed := a.hints.Message != nil
+	switch {
+	case readings == "" && (isNamed || looksTruncated(d)):
+		return "the frame is " + describeCut(size, len(d.Bytes))
+	case isNamed || a.asReframedRequest() != "":
+		return "" // the other reading is hardly valid by chance
+	}
+	return "if this is a frame, it is " + describeCut(size, len(d.Bytes))
+}
+
+// adviseOn suggests other readings of the current message, d, or returns "".
+func (a *adviser) adviseOn(d *layout.Decoded) string {
+	if a.hints.Message != nil {
+		return a.adviseOnNamed(d)
+	}
+	return a.adviseOnRequest(d)
+}
+
+// adviseOnNamed suggests other parts or versions for the message that the user has named.
+func (a *adviser) adviseOnNamed(d *layout.Decoded) string {
+	switch {
+	case a.exceedsSearchLimit(d):
+		return ""
+	case !d.OK():
+		return a.asNamed(d.Bytes)
+	case d.Parts == layout.BodyOnly && !a.hints.HasVersion:
+		// The user gave only the name, so reading a plain body was a guess.
+		return introduce("the bytes are also valid with ", a.settingsForNamed(d.Bytes, partsWithHeader))
+	}
+	return ""
+}
+
+// adviseOnRequest suggests other messages for bytes that were read without a name, if
+// they make a doubtful request. Each search counts toward maxSearches.
+func (a *adviser) adviseOnRequest(d *layout.Decoded) string {
+	// No search identifies a response that is truncated or too large. Saying so once is enough.
+	fallback := ""
+	if a.offset == 0 && isLikelyResponse(d) {
+		fallback = a.controls.NameMessage
+	}
+
+	switch {
+	case a.exceedsSearchLimit(d):
+		return fallback
+	case isCertainRequest(d):
+		return ""
+	case a.searches == maxSearches:
+		return ""
+	case looksTruncated(d) && !mayBeResponse(d):
+		return a.asReframedRequest() // if it is valid as another message, that is by chance
+	}
+
+	a.searches++
+	return cmp.Or(a.asAnyMessage(d.Bytes, allParts), fallback)
+}
+
+// exceedsSearchLimit reports whether the current message, d, ends too far into the input for advice.
+func (a *adviser) exceedsSearchLimit(d *layout.Decoded) bool {
+	return a.offset+len(d.Bytes) > maxSearched
+}
+
+// isCertainRequest reports whether there is no doubt that the bytes of a request are one.
+func isCertainRequest(d *layout.Decoded) bool { return d.WellFormed() && !hasInvalidAcks(d) }
+
+// mayBeResponse reports whether a request may be a misread response. A correlation ID
+// usually starts with zeros, which read as the API key of Produce. A topic's name may then
+// read as the client ID, and its number of partitions as Acks, but that is never -1.
+func mayBeResponse(d *layout.Decoded) bool {
+	return d.Message.APIName() == "Produce" && d.Acks() != "-1"
+}
+
+// isLikelyResponse is like mayBeResponse, but also requires that nothing speaks for a request.
+func isLikelyResponse(d *layout.Decoded) bool {
+	return mayBeResponse(d) && !d.WellFormed() && !inspect.HasReadableClientID(d.Bytes, d.Parts)
+}
+
+// hasInvalidAcks reports whether d is a Produce request with Acks that no client sends.
+func hasInvalidAcks(d *layout.Decoded) bool {
+	acks := d.Acks() // "" for other messages
+	return acks != "" && acks != "-1" && acks != "0" && acks != "1"
+}
+
+// looksTruncated reports whether a request lacks only its end. It needs a readable client
+// ID, because most misread bytes end too early as well.
+func looksTruncated(d *layout.Decoded) bool {
+	return d.Fault != nil && d.Fault.Short && inspect.HasReadableClientID(d.Bytes, d.Parts)
+}
