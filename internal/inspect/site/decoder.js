@@ -3,6 +3,7 @@
 // WebAssembly and sets the functions kgenExplain, kgenDeferred and kgenQuestion.
 {
   const get = (id) => document.getElementById(id);
+  const hint = get("pasted").placeholder;
   let file = null;
 
   const fill = (element, html) => {
@@ -19,19 +20,36 @@
   const show = (answer) => {
     get("problem").textContent = answer.problem;
     fill(get("answer"), answer.html);
-    get("link").hidden = !answer.link;
+    get("share").hidden = !answer.link;
     get("link").href = answer.link || "#";
   };
-  const decode = () => {
+  /**
+   * Removes a link from the address, so that nobody reloads or shares the bytes of an earlier message. Back returns to it.
+   * @returns {void}
+   */
+  const leaveLink = () => {
+    if (location.hash) history.pushState(null, "", location.href.split("#")[0]);
+  };
+  /**
+   * Shows the answer to the form.
+   * @returns {string} the link to that answer, or ""
+   */
+  const explain = () => {
     const bytes = file ? file.bytes : new TextEncoder().encode(get("pasted").value);
     const version = get("version").value === "" ? -1 : Number(get("version").value);
-    show(kgenExplain(file ? file.name : "", bytes, get("message").value.trim(), version, Number(get("parts").value)));
+    const answer = kgenExplain(file ? file.name : "", bytes, get("message").value.trim(), version, Number(get("parts").value));
+    show(answer);
+    return answer.link;
+  };
+  const decode = () => {
+    if (explain() !== location.hash) leaveLink();
   };
   // forget clears the chosen file when other bytes are entered. The same file can
   // then be chosen again.
   const forget = () => {
     file = null;
     get("file").value = "";
+    get("pasted").placeholder = hint;
   };
   const take = async (chosen) => {
     if (!chosen) return;
@@ -49,12 +67,20 @@
     get("message").value = question.message;
     get("version").value = question.version < 0 ? "" : question.version;
     get("parts").value = question.parts || (question.message ? 0 : 2);
-    decode();
+    explain();
   };
 
   // example is a DeleteRecords request: the records of partition 0 of the topic
   // orders, up to offset 42.
   const example = "00000029 0015 0002 00000007 0002 6d65 00 02 07 6f7264657273 02 00000000 000000000000002a 00 00 00007530 00";
+
+  // Other bytes outdate the link at once, even if they are never decoded.
+  for (const [id, event] of [["pasted", "input"], ["file", "change"]]) {
+    get(id).addEventListener(event, () => {
+      get("share").hidden = true;
+      leaveLink();
+    });
+  }
 
   // A file that arrives while the program is loading waits in the file field, unless text replaces it.
   get("pasted").addEventListener("input", forget);
@@ -88,8 +114,10 @@
     get("answer").addEventListener("toggle", (e) => toggled(e.target), { capture: true }); // it does not bubble
     addEventListener("hashchange", follow);
 
-    const waiting = get("file").files[0]; // more recent than the link that opened the page
+    // What was entered while the program was loading is more recent than the link that opened the page.
+    const waiting = get("file").files[0];
     if (waiting) take(waiting);
+    else if (get("pasted").value.trim()) decode();
     else follow();
   };
   // The program is in a script, because pages opened from a disk can load only

@@ -19,6 +19,7 @@ import (
 type page struct {
 	Title, Set string
 	About      string // one sentence
+	Decoder    bool   // the site has a decoder
 	// Style and Script are set if the page must not need other files.
 	Style    template.CSS
 	Script   template.JS
@@ -45,8 +46,8 @@ type messagePart struct {
 }
 
 // page returns the page about s.
-func (s *subject) page(catalog *layout.Catalog, set string) ([]byte, error) {
-	p := page{Title: s.name, Set: set, About: summaryOf(s.messages[0])}
+func (s *subject) page(catalog *layout.Catalog, set string, hasDecoder bool) ([]byte, error) {
+	p := page{Title: s.name, Set: set, About: summaryOf(s.messages[0]), Decoder: hasDecoder}
 	latest := layout.LatestStable(s.messagesIn(s.versions().High)[0])
 	for version := s.versions().Low; version <= s.versions().High; version++ {
 		messages := s.messagesIn(version)

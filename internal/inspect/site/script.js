@@ -25,12 +25,27 @@ const prepare = (example) => {
     for (const element of marked) element.classList.add("on");
     status.textContent = line.querySelector("code").textContent;
   };
+  const scroller = example.querySelector(".pinned .wide");
+  /**
+   * Scrolls the bytes, but not the page, to those that are marked. If they do not all fit, their start wins.
+   * @returns {void}
+   */
+  const reveal = () => {
+    if (marked.length < 2) return;
+    const top = scroller.getBoundingClientRect().top;
+    const toLast = marked.at(-1).getBoundingClientRect().bottom - top - scroller.clientHeight;
+    const toFirst = marked[1].getBoundingClientRect().top - top;
+    scroller.scrollTop += Math.min(Math.floor(toFirst), Math.max(Math.ceil(toLast), 0));
+  };
   const lineOf = (target) => {
     const byte = target.closest(".bytes b");
     return byte ? lines[Number(byte.dataset.n)] : target.closest(".tree li");
   };
   for (const event of ["mouseover", "focusin"]) {
-    example.addEventListener(event, (e) => mark(lineOf(e.target)));
+    example.addEventListener(event, (e) => {
+      mark(lineOf(e.target));
+      if (e.target.closest(".tree")) reveal(); // a byte must stay under the pointer
+    });
   }
   example.addEventListener("mouseleave", () => mark(null));
   example.addEventListener("focusout", () => mark(null));
@@ -66,6 +81,20 @@ const markVersion = () => {
 };
 addEventListener("hashchange", markVersion);
 markVersion();
+
+/**
+ * Says so if the address asks for a version that the page lacks, such as one that Kafka has removed.
+ * @returns {void}
+ */
+const noteMissingVersion = () => {
+  const notice = document.getElementById("missing-version"), asked = location.hash.match(/^#v(\d+)$/)?.[1];
+  if (!notice) return;
+  const isMissing = asked !== undefined && !document.getElementById(`v${asked}`);
+  const shown = document.querySelector(".version.latest").id.slice(1);
+  notice.textContent = isMissing ? `This page has no version ${asked}, so it shows version ${shown}.` : "";
+};
+addEventListener("hashchange", noteMissingVersion);
+noteMissingVersion();
 
 // Links to sections scroll without changing the address, which selects the version.
 // Otherwise they behave like any link: they move the focus, and Back returns to them.
