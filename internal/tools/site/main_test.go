@@ -42,3 +42,11 @@ func TestOnlyASiteIsReplaced(t *testing.T) {
 		})
 	}
 }
+
+func TestSiteWithoutSourceIsNotSaidToBeWhole(t *testing.T) {
+	got := stateOfLinks("")
+
+	if strings.Contains(got, "No link is broken") || !strings.Contains(got, "will not work when the site is hosted") {
+		t.Errorf("stateOfLinks() = %q, want it to say that links to the source will not work when hosted", got)
+	}
+}

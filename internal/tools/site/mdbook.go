@@ -25,6 +25,10 @@ additional-css = ["site.css"]
 no-section-label = true
 smart-punctuation = false
 
+# Only the byte layouts are nested, and they are too many to list on every page.
+[output.html.fold]
+enable = true
+
 [output.html.print]
 enable = false
 

@@ -1,0 +1,116 @@
+package main
+
+// This file joins the pages of kgen-inspect docs to the manual. mdBook's sidebar and search know only its own
+// chapters, so each of those pages gets a chapter that stands in for it, and replaces that chapter's page afterward:
+//
+//	DeleteRecords.html   →   the chapter protocol/DeleteRecords.md   →   protocol/DeleteRecords.html
+
+import (
+	"fmt"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+// protocolDir is the directory of those pages in the site.
+const protocolDir = "protocol"
+
+// homeLinks follows the title of the home page, because a phone does not show the sidebar.
+const homeLinks = "Besides the manual, this site has [the byte layout of every message](" + protocolDir + "/index.md), " +
+	"and [a decoder for your own bytes](" + protocolDir + "/decoder.md).\n"
+
+// A protocol has the files that kgen-inspect docs writes, by name.
+type protocol map[string]string
+
+// generateProtocol runs kgen-inspect docs, and links each of its pages to the manual.
+func generateProtocol() (protocol, error) {
+	dir, err := os.MkdirTemp("", "kgen-protocol")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(dir)
+
+	cmd := exec.Command("go", "run", "./cmd/kgen-inspect", "docs", "-decoder", "-out", dir)
+	cmd.Stderr = os.Stderr
+	if err := cmd.Run(); err != nil {
+		return nil, fmt.Errorf("kgen-inspect docs: %w", err)
+	}
+
+	entries, err := os.ReadDir(dir)
+	if err != nil {
+		return nil, err
+	}
+	files := protocol{}
+	for _, entry := range entries {
+		content, err := os.ReadFile(filepath.Join(dir, entry.Name()))
+		if err != nil {
+			return nil, err
+		}
+		files[entry.Name()] = string(content)
+	}
+	return files, files.linkToManual()
+}
+
+// linkToManual starts the navigation of each page with a link to the home page.
+func (p protocol) linkToManual() error {
+	const header, link = "<header>\n", `<a href="../index.html">kgen manual</a>`
+	for _, name := range p.pages() {
+		before, after, found := strings.Cut(p[name+".html"], header)
+		if !found {
+			return fmt.Errorf("%s.html has no header for the link to the manual", name)
+		}
+
+		if rest, hasNavigation := strings.CutPrefix(after, "<nav>"); hasNavigation {
+			after = " / " + rest
+		} else {
+			after = "</nav>\n" + after
+		}
+		p[name+".html"] = before + header + "<nav>" + link + after
+	}
+	return nil
+}
+
+// pages returns the sorted names of the pages, without their extension.
+func (p protocol) pages() []string {
+	var names []string
+	for _, file := range slices.Sorted(maps.Keys(p)) {
+		if name, isPage := strings.CutSuffix(file, ".html"); isPage {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// addChapters adds the chapters that stand in for the pages to the files of a book, and links them from its home page.
+func (p protocol) addChapters(book map[string]string) {
+	title, rest, _ := strings.Cut(book["index.md"], "\n")
+	book["index.md"] = title + "\n\n" + homeLinks + rest
+
+	// The search shows the text of a chapter with each result.
+	add := func(indent, name, title, text string) {
+		file := protocolDir + "/" + name + ".md"
+		book["SUMMARY.md"] += fmt.Sprintf("%s- [%s](%s)\n", indent, title, file)
+		book[file] = "# " + title + "\n\n" + text + "\n"
+	}
+	book["SUMMARY.md"] += "\n# The protocol\n\n"
+	add("", "decoder", "Decoder", "Decode the bytes of a message, a packet capture or a log segment in the browser.")
+	add("", "index", "Byte layouts", "Every message byte by byte, in each version.")
+	for _, name := range p.pages() {
+		if name != "decoder" && name != "index" {
+			add("  ", name, name, "The bytes and fields of "+name+", in each version.")
+		}
+	}
+}
+
+// install writes the files into a site that mdBook has built.
+func (p protocol) install(site string) error {
+	for name, content := range p {
+		if err := write(filepath.Join(site, protocolDir, name), content); err != nil {
+			return err
+		}
+	}
+	return nil
+}
