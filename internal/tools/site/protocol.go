@@ -89,11 +89,12 @@ func (p protocol) addChapters(book map[string]string) {
 	title, rest, _ := strings.Cut(book["index.md"], "\n")
 	book["index.md"] = title + "\n\n" + homeLinks + rest
 
-	// The search shows the text of a chapter with each result.
+	// The search shows the text of a chapter with each result. A heading would give that result
+	// an anchor, which the page lacks, and which the decoder would take for a link to bytes.
 	add := func(indent, name, title, text string) {
 		file := protocolDir + "/" + name + ".md"
 		book["SUMMARY.md"] += fmt.Sprintf("%s- [%s](%s)\n", indent, title, file)
-		book[file] = "# " + title + "\n\n" + text + "\n"
+		book[file] = text + "\n"
 	}
 	book["SUMMARY.md"] += "\n# The protocol\n\n"
 	add("", "decoder", "Decoder", "Decode the bytes of a message, a packet capture or a log segment in the browser.")
