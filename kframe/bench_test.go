@@ -11,7 +11,8 @@ import (
 
 // BenchmarkMetadata reads and changes one field of a Metadata response, with kframe and with the generated
 // code. The hosts are at the start of the message, and the topics' names are spread over all of it.
-// The generated code is at its best: it decodes with an arena, and encodes into a buffer that it keeps.
+// The generated code decodes with an arena, and encodes into a buffer that it keeps. Replace does
+// not copy the bytes after the last change, so its time assumes that the caller writes two buffers.
 func BenchmarkMetadata(b *testing.B) {
 	fields := []metadataField{
 		{name: "hosts", path: "Brokers.Host", each: eachHost},
