@@ -61,6 +61,7 @@ func (b *broker) metadata(_ *kapi.RequestHeader, req *kafka.MetadataRequest, res
 			topic.ErrorCode = kerror.UnknownTopicOrPartition
 			continue
 		}
+		topic.TopicId = kwire.UUID{1} // give each topic its own permanent ID
 		for index := range int32(len(b.orders)) {
 			topic.Partitions = append(topic.Partitions, kafka.MetadataResponsePartition{PartitionIndex: index})
 		}
