@@ -1,7 +1,6 @@
 package base
 
 import (
-	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -56,21 +55,7 @@ func (c *Command) Name() string {
 // Suggest returns ` (did you mean "lint"?)` if one of the known words is similar
 // to word or begins with it, and an empty string otherwise.
 func Suggest(word string, known []string) string {
-	var sameLetter, longer []string // the first letter is rarely wrong
-	for _, k := range known {
-		if word != "" && strings.HasPrefix(k, word[:1]) {
-			sameLetter = append(sameLetter, k)
-		}
-		if len(word) > 1 && strings.HasPrefix(k, word) {
-			longer = append(longer, k)
-		}
-	}
-
-	similar := cmp.Or(spelling.Nearest(word, sameLetter), spelling.Nearest(word, known))
-	if similar == "" && len(longer) > 0 {
-		similar = longer[0]
-	}
-
+	similar := spelling.Meant(word, known)
 	if similar == "" {
 		return ""
 	}

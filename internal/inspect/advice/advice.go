@@ -51,6 +51,7 @@ func Messages(catalog *layout.Catalog, in Input, controls *Controls, opts layout
 				return
 			}
 			a.offset += len(d.Bytes)
+			a.isAfterFault = a.isAfterFault || !d.WellFormed()
 		}
 	}
 }
@@ -65,6 +66,8 @@ type adviser struct {
 
 	offset   int // of the current message in input
 	searches int // how often adviseOnRequest has tried every schema
+	// isAfterFault is set once a message was malformed. Its size may have been none, so the next need not be a frame.
+	isAfterFault bool
 }
 
 const (
@@ -138,16 +141,15 @@ func (a *adviser) notes(d *layout.Decoded) []string {
 func (a *adviser) adviseOnCut(d *layout.Decoded, readings string) string {
 	size := layout.ClaimedSize(d.Bytes)
 	endsEarly := d.Fault != nil && d.Fault.Short
-	if !endsEarly || d.Parts != layout.WholeFrame || size <= int64(len(d.Bytes)) {
+	if !endsEarly || a.isAfterFault || d.Parts != layout.WholeFrame || size <= int64(len(d.Bytes)) {
 		return ""
 	}
 
 	// Bytes that have no size at all usually seem to start with a large one.
-	isNamed := a.hints.Message != nil
 	switch {
-	case readings == "" && (isNamed || looksTruncated(d)):
+	case readings == "" && looksTruncated(d):
 		return "the frame is " + describeCut(size, len(d.Bytes))
-	case isNamed || a.asReframedRequest() != "":
+	case readings != "" && (a.hints.Message != nil || a.asReframedRequest() != ""):
 		return "" // the other reading is hardly valid by chance
 	}
 	return "if this is a frame, it is " + describeCut(size, len(d.Bytes))

@@ -4,9 +4,7 @@ package layout
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/text/spelling"
@@ -49,8 +47,7 @@ func (c *Catalog) FindOne(name string) (*model.Message, error) {
 	return found[0], nil
 }
 
-// similarName returns the API or message of which typed is a misspelling or, in any case, the start.
-// It returns "" if there is none.
+// similarName returns the API or message that the user may have meant, or "".
 func (c *Catalog) similarName(typed string) string {
 	var names []string
 	for _, set := range c.Sets {
@@ -58,13 +55,5 @@ func (c *Catalog) similarName(typed string) string {
 			names = append(names, m.APIName(), m.Name)
 		}
 	}
-	if nearest := spelling.Nearest(typed, names); nearest != "" || len(typed) < 2 {
-		return nearest
-	}
-
-	start := strings.ToLower(typed)
-	if i := slices.IndexFunc(names, func(name string) bool { return strings.HasPrefix(strings.ToLower(name), start) }); i >= 0 {
-		return names[i]
-	}
-	return ""
+	return spelling.Meant(typed, names)
 }

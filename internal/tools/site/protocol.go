@@ -19,8 +19,8 @@ import (
 const protocolDir = "protocol"
 
 // homeLinks follows the title of the home page, because a phone does not show the sidebar.
-const homeLinks = "Besides the manual, this site has [the byte layout of every message](" + protocolDir + "/index.md), " +
-	"and [a decoder for your own bytes](" + protocolDir + "/decoder.md).\n"
+const homeLinks = "[The byte layout of every message](" + protocolDir + "/index.md) · " +
+	"[A decoder for your own bytes](" + protocolDir + "/decoder.md)\n"
 
 // A protocol has the files that kgen-inspect docs writes, by name.
 type protocol map[string]string
@@ -101,9 +101,18 @@ func (p protocol) addChapters(book map[string]string) {
 	add("", "index", "Byte layouts", "Every message byte by byte, in each version.")
 	for _, name := range p.pages() {
 		if name != "decoder" && name != "index" {
-			add("  ", name, name, "The bytes and fields of "+name+", in each version.")
+			add("  ", name, name, "The bytes and fields of "+p.messagesOn(name)+", in each version.")
 		}
 	}
+}
+
+// messagesOn returns the names of the messages on a page, which is for an API or for a single message.
+func (p protocol) messagesOn(page string) string {
+	request, response := page+"Request", page+"Response"
+	if strings.Contains(p[page+".html"], request) && strings.Contains(p[page+".html"], response) {
+		return request + " and " + response
+	}
+	return page
 }
 
 // install writes the files into a site that mdBook has built.

@@ -7,6 +7,21 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
+func TestSearchFindsAnAPIByTheNamesOfItsMessages(t *testing.T) {
+	book := map[string]string{}
+
+	protocol{"Ping.html": "<h2>PingRequest</h2><h2>PingResponse</h2>", "Note.html": "<h2>Note</h2>"}.addChapters(book)
+
+	got := []string{book["protocol/Ping.md"], book["protocol/Note.md"]}
+	want := []string{
+		"The bytes and fields of PingRequest and PingResponse, in each version.\n",
+		"The bytes and fields of Note, in each version.\n",
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("the chapters differ (-want +got):\n%s", diff)
+	}
+}
+
 func TestProtocolLinksToManual(t *testing.T) {
 	got := protocol{
 		"index.html": "<header>\n<h1>",
