@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kgen-go/kgen/kapi/internal/shared/apis"
 	"github.com/kgen-go/kgen/kapi/internal/shared/byname"
 	"github.com/kgen-go/kgen/kapi/internal/shared/errcodes"
 	"github.com/kgen-go/kgen/kapi/internal/shared/itemlist"
@@ -20,7 +19,7 @@ import (
 //
 //	the two results for an item                 the client gets
 //	one is as it was prefilled                  the other
-//	one has failed, in an API of Kafka's        that one
+//	one has failed                              that one
 //	they are topics, or have other results      one, with the results inside both
 //	any others                                  both
 //
@@ -32,7 +31,7 @@ func (d *Draft) placeAppended() error {
 		return nil
 	}
 
-	p := placer{isPrivate: d.rules.key == apis.PrivateKey}
+	var p placer
 	prefilled, _ := d.rules.prefill(d.req, d.version)
 	p.placeIn(byname.Body(d.Resp), byname.Body(prefilled), d.rules.codes)
 	return p.unplaced.Err()
@@ -40,8 +39,7 @@ func (d *Draft) placeAppended() error {
 
 // A placer merges the results of one response.
 type placer struct {
-	isPrivate bool        // the API may have several results for what looks like one item
-	unplaced  kerror.Code // the first failure that could belong to any item
+	unplaced kerror.Code // the first failure that could belong to any item
 }
 
 // A prefilledItem is what a list of results has for one key.
@@ -136,8 +134,6 @@ func (p *placer) merge(first, second, original reflect.Value, tree *errcodes.Tre
 	case isUntouched(first, original, tree):
 		secondWins = true
 	case isUntouched(second, original, tree):
-	case p.isPrivate:
-		return false
 	case hasFailed(first) != hasFailed(second):
 		secondWins = hasFailed(second)
 	case !hasInnerResults(original, tree):

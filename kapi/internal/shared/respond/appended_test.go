@@ -6,7 +6,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/gen/kafka"
-	"github.com/kgen-go/kgen/kapi/internal/shared/apis"
 	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
@@ -38,8 +37,6 @@ func TestAppendedResultsAreMerged(t *testing.T) {
 		resp.Groups[0].GroupState = "Stable"
 		add(resp, "a", "", kerror.NotCoordinator)
 	}
-	private := handled(describe("a"), failSecond)
-	private.rules.key = apis.PrivateKey
 
 	offsets := &kafka.OffsetFetchRequest{Groups: []kafka.OffsetFetchRequestGroup{
 		{GroupId: "g", Topics: []kafka.OffsetFetchRequestTopics{{Name: "t", PartitionIndexes: []int32{1}}}},
@@ -77,10 +74,6 @@ func TestAppendedResultsAreMerged(t *testing.T) {
 		"failure_replaces_success": {
 			handled(describe("a"), failSecond),
 			`{Groups: [{ErrorCode: NOT_COORDINATOR, GroupId: "a"}]}`,
-		},
-		"private_API_keeps_both": {
-			private,
-			`{Groups: [{GroupId: "a", GroupState: "Stable"}, {ErrorCode: NOT_COORDINATOR, GroupId: "a"}]}`,
 		},
 		"group_keeps_its_first_failure": {
 			handled(offsets, func(resp *kafka.OffsetFetchResponse) {

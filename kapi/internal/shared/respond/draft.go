@@ -88,7 +88,12 @@ func (d *Draft) Finish(handlerErr error, isWithheld bool) (kwire.Message, error)
 }
 
 // prefill returns the outline with offsets that promise nothing, and the number of batches in Produce.
+// A private API gets no results, because a wrong guess at them would report success for what nobody has done.
 func (h *Rules) prefill(req kwire.Message, version int16) (resp kwire.Message, batches int) {
+	if h.key == apis.PrivateKey {
+		return byname.NewLike(h.like), 0
+	}
+
 	resp = h.outline(req, version)
 	if h.key == kafka.KeyProduce {
 		batches = markOffsetsNotSet(resp)
