@@ -36,6 +36,7 @@ type SegmentReader struct {
 // r.Batch.
 func ReadSegment(src io.Reader, r *SegmentReader) error {
 	b := bufio.NewReaderSize(src, segmentBuffer)
+	var previous segmentBatch
 	for at := int64(0); ; {
 		head, err := b.Peek(lengthEnd)
 		switch {
@@ -60,14 +61,14 @@ func ReadSegment(src io.Reader, r *SegmentReader) error {
 			at += n
 			continue
 		case err != nil:
-			r.Corruption(fmt.Sprintf("at byte %d: the segment ends with %s of a batch%s",
-				at, phrase.Count(len(head), "byte"), offsetOf(head)))
+			r.Corruption(previous.blameOr(fmt.Sprintf("at byte %d: the segment ends with %s of a batch%s",
+				at, phrase.Count(len(head), "byte"), offsetOf(head))))
 			return nil
 		}
 
 		size, _ := BatchStart(head).Size()
 		if size < magicEnd || size > maxBatch {
-			r.Corruption(fmt.Sprintf("at byte %d: invalid batch size %d; cannot read the rest", at, size))
+			r.Corruption(previous.blameOr(invalidSize(at, size)))
 			return nil
 		}
 
@@ -76,17 +77,47 @@ func ReadSegment(src io.Reader, r *SegmentReader) error {
 		if err != nil {
 			return err
 		}
+		isIntact := BatchStart(batch).IsIntact()
+		if !isIntact && endsBefore(batch, size) {
+			r.Corruption(invalidSize(at, size))
+			return nil
+		}
 		if int64(len(batch)) < size {
-			r.Corruption(fmt.Sprintf("at byte %d: the segment ends within a batch, with %d of %d bytes%s",
-				at, len(batch), size, offsetOf(batch)))
+			r.Corruption(previous.blameOr(fmt.Sprintf("at byte %d: the segment ends within a batch, with %d of %d bytes%s",
+				at, len(batch), size, offsetOf(batch))))
 			return nil
 		}
 
 		if err := r.Batch(at, batch); err != nil {
 			return err
 		}
+		previous = segmentBatch{at: at, isCorrupt: !isIntact}
 		at += size
 	}
+}
+
+// A segmentBatch is a batch that ReadSegment has passed.
+type segmentBatch struct {
+	at        int64
+	isCorrupt bool
+}
+
+// blameOr returns fault, which describes the bytes behind b, unless b is corrupt. Then those bytes may be
+// the middle of a batch. They must not pass for a torn write, which an operator would cut off.
+func (b segmentBatch) blameOr(fault string) string {
+	if b.isCorrupt {
+		return fmt.Sprintf("at byte %d: the length of this corrupt batch may be wrong; cannot read the rest", b.at)
+	}
+	return fault
+}
+
+// endsBefore reports whether data starts with a whole batch that is smaller than the size that it claims.
+func endsBefore(data BatchStart, size int64) bool {
+	return data[:min(int64(len(data)), size-1)].HasCorruptLength()
+}
+
+func invalidSize(at, size int64) string {
+	return fmt.Sprintf("at byte %d: invalid batch size %d; cannot read the rest", at, size)
 }
 
 // offsetOf returns a remark with the base offset of an incomplete batch, if it has one.

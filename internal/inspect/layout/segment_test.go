@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"testing"
 	"testing/iotest"
 
@@ -90,6 +91,68 @@ func TestReadSegment(t *testing.T) {
 		if d := cmp.Diff(test.want, readSegment(t, test.segment)); d != "" {
 			t.Errorf("%s (-want +got):\n%s", name, d)
 		}
+	}
+}
+
+// withLengthChanged returns count batches of 70 bytes, in which the bits of mask are flipped in one length.
+func withLengthChanged(t *testing.T, count, index int, mask uint32) (segment []byte) {
+	t.Helper()
+	for offset := range int64(count) {
+		segment = append(segment, batchOf(t, &records.BuilderOptions{BaseOffset: offset}, []byte("k"), []byte("v"))...)
+	}
+	length := segment[70*index+8:]
+	binary.BigEndian.PutUint32(length, binary.BigEndian.Uint32(length)^mask)
+	return segment
+}
+
+func TestSegmentWithCorruptLength(t *testing.T) {
+	for name, test := range map[string]struct {
+		segment []byte
+		want    []string
+	}{
+		"beyond_the_file": {
+			withLengthChanged(t, 4, 1, 1<<16),
+			[]string{"batch at 0", "at byte 70: invalid batch size 65606; cannot read the rest"},
+		},
+		"within_the_file": {
+			withLengthChanged(t, 4, 1, 1<<7),
+			[]string{"batch at 0", "at byte 70: invalid batch size 198; cannot read the rest"},
+		},
+		"too_short": {
+			withLengthChanged(t, 2, 1, 1<<3),
+			[]string{"batch at 0", "batch at 70", "at byte 70: the length of this corrupt batch may be wrong; cannot read the rest"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if d := cmp.Diff(test.want, readSegment(t, test.segment)); d != "" {
+				t.Errorf("(-want +got):\n%s", d)
+			}
+		})
+	}
+}
+
+// An operator cuts off a torn write, and would lose the whole batches behind a corrupt length.
+func TestCorruptLengthIsNoTornWrite(t *testing.T) {
+	for index := range 4 {
+		for bit := range 32 {
+			got := readSegment(t, withLengthChanged(t, 4, index, 1<<bit))
+
+			if last := got[len(got)-1]; strings.Contains(last, "the segment ends") {
+				t.Errorf("bit %d of batch %d: %s", bit, index, last)
+			}
+		}
+	}
+}
+
+func TestTornWriteIsFoundAfterAnEarlierCorruptBatch(t *testing.T) {
+	segment := withLengthChanged(t, 3, 0, 0)[:200]
+	segment[68] ^= 1 // in the first value
+
+	got := readSegment(t, segment)
+
+	want := []string{"batch at 0", "batch at 70", "at byte 140: the segment ends within a batch, with 60 of 70 bytes; its base offset is 2"}
+	if d := cmp.Diff(want, got); d != "" {
+		t.Errorf("(-want +got):\n%s", d)
 	}
 }
 
