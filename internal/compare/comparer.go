@@ -14,7 +14,7 @@ import (
 // if its old text, "was", differs from its new text, "is". The text omits what
 // merely follows from another difference. For example, if a message with versions 0-3 gains
 // version 4, a field in 2-3 that is now in 2-4 reads "2+" both times, and is not reported.
-// Only compareFieldVersions makes exceptions, in both directions.
+// Only compareFieldVersions makes exceptions, in both directions, and compareVersioning makes one.
 
 // A comparer compares the old and the new schema of one message.
 type comparer struct {
