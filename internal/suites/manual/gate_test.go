@@ -37,19 +37,35 @@ const branches = `
 	git checkout -q main
 	schema 0-3 int32 && regenerate`
 
-func TestCheckWorkflow(t *testing.T) {
+// newGatedReader returns a reader in an empty module. Beside the module, gate.sh has the steps of the workflow.
+func newGatedReader(t *testing.T, page string) *reader {
+	t.Helper()
 	if testing.Short() {
 		t.Skip("runs the go command")
 	}
-	skipWithout(t, "sh")
-	skipWithout(t, "git")
+	for _, tool := range []string{"sh", "git", "jq"} {
+		skipWithout(t, tool)
+	}
 	t.Parallel()
 
-	r := newReader(t, newFixtures(t), "ci.md")
+	r := newReader(t, newFixtures(t), page)
 	r.prepare("")
-	r.run(branches)
 	_, steps := parseWorkflow(checkWorkflow(t))
 	r.check(os.WriteFile(filepath.Join(r.module, "../gate.sh"), []byte(strings.Join(steps, "\n")), 0o666))
+	return r
+}
+
+// runGateInClone runs the workflow as for a push to a branch, and returns its log.
+func (r *reader) runGateInClone(branch string) string {
+	r.run("unset GITHUB_BASE_REF GITHUB_REF; branch=" + branch + `
+		rm -rf ../clone && git clone -q -b $branch . ../clone
+		(cd ../clone && sh -e ../gate.sh 2>&1) && echo "the job passes" || echo "the job fails with $?"`)
+	return r.stdout
+}
+
+func TestCheckWorkflow(t *testing.T) {
+	r := newGatedReader(t, "ci.md")
+	r.run(branches)
 
 	// After a push to main, the base branch has the change too.
 	r.run(`git clone -q . ../pushed && (cd ../pushed && git reset -q --hard origin/incompatible && git update-ref refs/remotes/origin/main HEAD
@@ -61,12 +77,73 @@ func TestCheckWorkflow(t *testing.T) {
 		"outdated":     {"wire/job.go", "the job fails with 1"},
 		"incompatible": {"TimeoutMs: type uint32, was int32", "the job fails with 1"},
 	} {
-		r.run("unset GITHUB_BASE_REF GITHUB_REF; branch=" + branch + `
-			git clone -q -b $branch . ../$branch
-			(cd ../$branch && sh -e ../gate.sh 2>&1) && echo "the job passes" || echo "the job fails with $?"`)
-
-		contains(t, "the log of "+branch, r.stdout, want...)
+		contains(t, "the log of "+branch, r.runGateInClone(branch), want...)
 	}
+}
+
+// removals makes a module with three APIs, and branches that drop a version. Most have another change too.
+const removals = `
+	api() { # NAME KEY
+		for type in request:Request response:Response; do
+			echo '{"type": "'${type%:*}'", "name": "'$1${type#*:}'", "apiKey": '$2', "validVersions": "0-1", "flexibleVersions": "0+",
+				"fields": [{"name": "Count", "type": "int32", "versions": "0+"}]}' >schemas/$1${type#*:}.json
+		done
+		edit $1Request 's/"apiKey"/"listeners": ["broker"], &/'
+	}
+	edit() { for file in schemas/$1*; do sed "$2" $file >../edited && cat ../edited >$file; done; }
+	commit() { go tool kgen -update ./... && git add -A && git commit -q --allow-empty --cleanup=verbatim -m "${1:-change}"; }
+	branch() { git checkout -q -b "$@"; }
+	tag=', {"name": "TraceId", "type": "int64", "versions": "0+", "taggedVersions": "0+", "tag": 0}'
+	unstable='s/"apiKey"/"latestVersionUnstable": true, &/'
+
+	mkdir schemas && api Ping 9001 && api Pong 9002
+	edit PingRequest "s/]}$/$tag]}/"
+	api Peek 9003 && edit Peek 's/"0-1"/"0-2"/' && edit PeekRequest "$unstable"
+	go tool kgen init wire -schemas schemas,embedded:headers
+	git init -q -b main && commit "Drops: Ping from 0-1 to 1" # approves nothing on a later branch
+
+	branch unapproved main && edit Ping 's/"0-1"/"1"/' && commit
+	branch approved && approve
+	branch squashed unapproved && commit "$(printf 'Tidy up\r\n\r\nDrops: Ping from 0-1 to 1 \r\n\r\nMore text.')"
+	branch longer_line unapproved && commit "Drops: Ping from 0-1 to 1-2"
+
+	branch retyped approved && edit Ping s/int32/int64/ && commit
+	branch more_versions approved && edit Ping 's/"1"/"2"/' && commit
+	branch other_api approved && edit Pong 's/"0-1"/"1"/' && commit
+	branch both_approved && commit "Drops: Pong from 0-1 to 1"
+	branch deleted approved && rm schemas/Pong* && commit "Drops: Pong from 0-1 to none"
+	branch untagged approved && edit Ping "s/$tag//" && commit
+	branch unstable approved && edit PingRequest "$unstable" && commit
+	branch left_unstable main && edit Peek 's/"0-2"/"1"/' && commit "Drops: Peek from 0-2 to 1"
+	git checkout -q main`
+
+func TestWorkflowApprovesOnlyTheNamedRemoval(t *testing.T) {
+	r := newGatedReader(t, "ci.md")
+	r.run("approve() {\n" + blockWith(t, "ci.md", `-m "Drops:`) + "}\n" + removals)
+
+	const passes, fails = "the job passes", "the job fails with 1"
+	for branch, want := range map[string][]string{
+		"unapproved":    {"version 0 removed", fails},
+		"approved":      {"version 0 removed", passes},
+		"squashed":      {"version 0 removed", passes},
+		"longer_line":   {"version 0 removed", fails},
+		"retyped":       {"Count: type int64, was int32", "make the change in a new version", fails},
+		"more_versions": {"versions 0-1 removed", fails},
+		"other_api":     {"Ping 0, Pong 0", fails},
+		"both_approved": {"Ping 0, Pong 0", passes},
+		"deleted":       {"PongRequest and PongResponse: removed", fails},
+		"untagged":      {"Removed tags", fails},
+		"unstable":      {"no longer stable", fails},
+		"left_unstable": {"no longer stable", fails},
+	} {
+		contains(t, "the log of "+branch, r.runGateInClone(branch), want...)
+	}
+
+	// The workflow runs again after the merge.
+	r.run(`git merge -q approved && BEFORE=$(git rev-parse HEAD~2) GITHUB_BASE_REF=main GITHUB_REF=refs/heads/main
+		export BEFORE GITHUB_BASE_REF GITHUB_REF
+		rm -rf ../clone && git clone -q . ../clone && (cd ../clone && sh -e ../gate.sh)`)
+	contains(t, "the log of main", r.stdout, "version 0 removed")
 }
 
 func TestCheckOfAScriptStopsTheJob(t *testing.T) {
