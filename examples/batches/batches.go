@@ -11,6 +11,7 @@
 package batches
 
 import (
+	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -64,7 +65,7 @@ func Rebuild(data []byte, drop func(records.Record) bool, codec records.Codec) (
 	case err != nil:
 		return nil, err
 	case len(rest) > 0:
-		return nil, fmt.Errorf("%d bytes follow the first batch: rebuild each batch separately", len(rest))
+		return nil, errors.New("more data follows the first batch: rebuild each batch separately")
 	case batch.Attributes.IsControl():
 		return data, nil
 	}
