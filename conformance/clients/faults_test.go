@@ -280,7 +280,13 @@ func testVersions(t *testing.T, c *kapi.Cluster, relays []*relay) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	common := conn.Versions().Common(kapi.Ours())
+	highestCommon := map[kafka.Key]int16{}
+	for key, client := range kapi.Ours() {
+		broker, isOffered := conn.Versions()[key]
+		if highest := min(client.Highest, broker.Highest); isOffered && highest >= max(client.Lowest, broker.Lowest) {
+			highestCommon[key] = highest
+		}
+	}
 
 	for _, key := range sentByBoth {
 		_, byKapi := ours[key]
@@ -296,18 +302,18 @@ func testVersions(t *testing.T, c *kapi.Cluster, relays []*relay) {
 	for key, java := range theirs {
 		want := java
 		if last, hasNames := withNames[key]; hasNames && java == last {
-			want = common[key].Highest
+			want = highestCommon[key]
 		}
 		if got, sent := ours[key]; sent && got != want {
 			t.Errorf("%s: kapi sends version %d, want %d; Kafka's client sends %d", key, got, want, java)
 		}
 	}
 
-	if got, highest := ours[kafka.KeyAddPartitionsToTxn], common[kafka.KeyAddPartitionsToTxn].Highest; got != 3 || highest <= 3 {
+	if got, highest := ours[kafka.KeyAddPartitionsToTxn], highestCommon[kafka.KeyAddPartitionsToTxn]; got != 3 || highest <= 3 {
 		t.Errorf("AddPartitionsToTxn: sent in version %d, highest common version %d; want 3 and more", got, highest)
 	}
 
-	for key := range common {
+	for key := range highestCommon {
 		req, err := kafka.NewRequest(key)
 		if err != nil {
 			t.Fatal(err)

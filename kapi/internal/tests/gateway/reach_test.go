@@ -151,7 +151,7 @@ func (p *pipedGateway) call(req, resp kwire.Message, version int16) error {
 func (p *pipedGateway) offered() kapi.Versions {
 	resp := kafka.NewApiVersionsResponse()
 	Must(resp, p.call(kafka.NewApiVersionsRequest(), resp, 0))
-	return kapi.VersionsOf(resp)
+	return ListedVersions(resp)
 }
 
 // wantHidden compares the versions that the gateway does not offer with those in the tables.

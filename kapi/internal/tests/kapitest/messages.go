@@ -133,3 +133,12 @@ func AcknowledgeAll(_ *Header, _ *kafka.ProduceRequest, resp *kafka.ProduceRespo
 func FrameToAnswer(req kwire.Message, version int16) []byte {
 	return Must(kafka.AppendRequest(nil, 1, "", req, version))[4:]
 }
+
+// ListedVersions returns the versions that resp offers.
+func ListedVersions(resp *kafka.ApiVersionsResponse) kapi.Versions {
+	listed := kapi.Versions{}
+	for _, api := range resp.ApiKeys {
+		listed[kafka.Key(api.ApiKey)] = kapi.Range{Lowest: api.MinVersion, Highest: api.MaxVersion}
+	}
+	return listed
+}

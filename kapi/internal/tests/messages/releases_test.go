@@ -1,6 +1,7 @@
 package messages_test
 
 import (
+	"maps"
 	"slices"
 	"testing"
 
@@ -41,7 +42,7 @@ func TestGuessRelease(t *testing.T) {
 		guess, exact := kapi.GuessRelease(v)
 		same, _ := kapi.ReleaseVersions(guess)
 		delete(same, kafka.KeyVote)
-		if !exact || len(same.Common(v)) != len(v) {
+		if !exact || !maps.Equal(same, v) {
 			t.Errorf("release %s: guessed %s, exact: %v", release, guess, exact)
 		}
 
@@ -55,9 +56,7 @@ func TestGuessRelease(t *testing.T) {
 
 // A broker lists no API if it rejects an ApiVersions request as invalid.
 func TestGuessReleaseIsInexactWithoutAPIs(t *testing.T) {
-	offered := kapi.VersionsOf(kafka.NewApiVersionsResponse())
-
-	if guess, exact := kapi.GuessRelease(offered); exact {
+	if guess, exact := kapi.GuessRelease(kapi.Versions{}); exact {
 		t.Errorf("guessed exactly %s, want an inexact match", guess)
 	}
 }

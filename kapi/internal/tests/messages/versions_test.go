@@ -3,7 +3,6 @@ package messages_test
 import (
 	"errors"
 	"fmt"
-	"maps"
 	"strings"
 	"testing"
 
@@ -64,11 +63,6 @@ func TestPick(t *testing.T) {
 			t.Errorf("%v: got version %d, %v, want %d", c.req, got, err, c.want)
 		}
 	}
-
-	common := kapi.Versions{1: {Lowest: 4, Highest: 11}, 2: {Lowest: 0, Highest: 1}}.Common(kapi.Versions{1: {Lowest: 0, Highest: 9}, 2: {Lowest: 2, Highest: 3}, 3: {Lowest: 0, Highest: 0}})
-	if len(common) != 1 || common[1] != (kapi.Range{Lowest: 4, Highest: 9}) {
-		t.Errorf("got %v, want only versions 4-9 of API 1", common)
-	}
 }
 
 // A request whose values are newer than the broker must be refused, as by the
@@ -110,7 +104,7 @@ func TestPickRefusesNewValues(t *testing.T) {
 		}
 	}
 
-	// Common lists versions 4 and 5 of AddPartitionsToTxn, but clients cannot use them.
+	// Both sides have versions 4 and 5 of AddPartitionsToTxn, but clients cannot use them.
 	_, err := kapi.Versions{kafka.KeyAddPartitionsToTxn: {Lowest: 4, Highest: 5}}.Pick(Sent(kafka.NewAddPartitionsToTxnRequest()), nil)
 	if err == nil || !strings.Contains(err.Error(), "without Transactions needs version 3 or lower") {
 		t.Errorf("AddPartitionsToTxn 4-5: got error %v, want the reason", err)
@@ -141,14 +135,8 @@ func TestDecodeApiVersions(t *testing.T) {
 	}
 }
 
-// Versions without a common one must be missing, and so must removed APIs.
+// Removed APIs must be missing.
 func TestRanges(t *testing.T) {
-	a := kapi.Versions{1: {Lowest: 0, Highest: 3}, 2: {Lowest: 0, Highest: 3}, 3: {Lowest: 4, Highest: 9}}
-	b := kapi.Versions{1: {Lowest: 4, Highest: 9}, 2: {Lowest: 3, Highest: 9}}
-	if got, want := a.Common(b), (kapi.Versions{2: {Lowest: 3, Highest: 3}}); !maps.Equal(got, want) {
-		t.Errorf("got %v, want %v", got, want)
-	}
-
 	ours := kapi.Ours()
 	for key := kafka.Key(4); key <= 7; key++ { // brokers of Kafka 4.0 do not have them
 		if r, found := ours[key]; found {

@@ -31,7 +31,7 @@ func TestServerAdvertisesOnlyItsLimits(t *testing.T) {
 		frame := Must(limitedServer().Answer(RequestFrameOf(req, version)[4:]))
 
 		resp, _, err := kapi.DecodeApiVersions(frame[4:], version)
-		if diff := cmp.Diff(want, kapi.VersionsOf(resp)); diff != "" || err != nil || resp.ErrorCode != code {
+		if diff := cmp.Diff(want, ListedVersions(resp)); diff != "" || err != nil || resp.ErrorCode != code {
 			t.Errorf("version %d: error %v, code %v, versions (-want +got):\n%s", version, err, resp.ErrorCode, diff)
 		}
 	}
@@ -48,7 +48,7 @@ func TestLimitsApplyToAHandlerForApiVersions(t *testing.T) {
 	resp, _ := NewPipeClient(t, s).Exchange(kafka.NewApiVersionsRequest(), 2)
 
 	want := kapi.Versions{kafka.KeyProduce: {Lowest: 5, Highest: 7}, kafka.KeyListOffsets: {Lowest: 0, Highest: 3}}
-	if diff := cmp.Diff(want, kapi.VersionsOf(resp.(*kafka.ApiVersionsResponse))); diff != "" {
+	if diff := cmp.Diff(want, ListedVersions(resp.(*kafka.ApiVersionsResponse))); diff != "" {
 		t.Errorf("versions (-want +got):\n%s", diff)
 	}
 	if shared[0].MinVersion != 0 || shared[1].ApiKey != 1 {
