@@ -24,8 +24,8 @@ type Tags struct {
 	_ [0]func()
 
 	// This is a pointer to save memory: all structs of flexible messages have
-	// Tags, but most are empty. Package codec can still change the list after SetList,
-	// while it decodes the message.
+	// Tags, but most are empty. Package codec sets this field by its address,
+	// and can still change the list while it decodes the message.
 	list *taglist.List
 }
 
@@ -103,9 +103,6 @@ func (t Tags) String() string {
 	}
 	return b.String()
 }
-
-// SetList is for use by kgen's own packages. Do not call it.
-func (t *Tags) SetList(list *taglist.List) { t.list = list }
 
 func (t Tags) tags() []taglist.Tag {
 	if t.list == nil {

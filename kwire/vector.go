@@ -1,6 +1,6 @@
 package kwire
 
-import "github.com/kgen-go/kgen/kwire/internal/vector"
+import "github.com/kgen-go/kgen/internal/vector"
 
 // A Vector is scratch space for encoding messages without copying their large bytes
 // fields. For a body, pass it to the method EncodeBuffers, which a message has if it contains
@@ -11,13 +11,8 @@ import "github.com/kgen-go/kgen/kwire/internal/vector"
 //
 // Reuse a Vector to avoid allocations. Each use invalidates the buffers that the previous
 // use returned. The zero value is ready to use. A Vector is not safe for concurrent use.
-type Vector struct {
-	state vector.State
-}
+type Vector vector.State
 
 // Len returns the total length of the bytes fields that the last use of v referenced
 // instead of copying.
-func (v *Vector) Len() int { return v.state.ReferencedBytes() }
-
-// State is for use by kgen's own packages. Do not call it.
-func (v *Vector) State() *vector.State { return &v.state }
+func (v *Vector) Len() int { return (*vector.State)(v).ReferencedBytes() }

@@ -11,6 +11,7 @@ import (
 	"weak"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/internal/vector"
 	"github.com/kgen-go/kgen/kapi/internal/server/budget"
 	"github.com/kgen-go/kgen/kwire"
 )
@@ -42,18 +43,18 @@ func Whole(data []byte) Frame { return Frame{whole: data} }
 
 // Request encodes a request. The frame aliases its large fields, because a copy would be outside the budget.
 func Request(h *kafka.RequestHeader, headerVersion int16, req kwire.Message, version int16) (Frame, error) {
-	vector := vectors.Get().(*kwire.Vector)
-	parts, err := kwire.FrameBuffers(vector, h, headerVersion, req, version)
+	v := vectors.Get().(*kwire.Vector)
+	parts, err := kwire.FrameBuffers(v, h, headerVersion, req, version)
 	switch {
 	case err != nil:
-		releaseVector(vector)
+		releaseVector(v)
 		return Frame{}, err
 	case len(parts) == 1:
-		return Frame{whole: parts[0], vector: vector}, nil
+		return Frame{whole: parts[0], vector: v}, nil
 	case !usesWritev:
-		return Frame{whole: bytes.Join(parts, nil), vector: vector}, nil
+		return Frame{whole: bytes.Join(parts, nil), vector: v}, nil
 	default:
-		return Frame{parts: parts, vector: vector}, nil
+		return Frame{parts: parts, vector: v}, nil
 	}
 }
 
@@ -84,20 +85,20 @@ func (e *Encoder) Response(correlationID int32, resp kwire.Message, version int1
 		return Frame{whole: whole}, err
 	}
 
-	vector := vectors.Get().(*kwire.Vector)
-	parts, err := kafka.ResponseBuffers(vector, correlationID, resp, version)
+	v := vectors.Get().(*kwire.Vector)
+	parts, err := kafka.ResponseBuffers(v, correlationID, resp, version)
 	if err != nil {
-		releaseVector(vector)
+		releaseVector(v)
 		return Frame{}, err
 	}
 
-	switch size := vector.State().Len(); {
+	switch size := (*vector.State)(v).Len(); {
 	case len(parts) == 1: // there is no large field
-		return Frame{whole: parts[0], vector: vector}, nil
+		return Frame{whole: parts[0], vector: v}, nil
 	case !e.Copies() && (size/len(parts) >= minPart || size > budget.LargeFrame):
-		return Frame{parts: parts, vector: vector}, nil
+		return Frame{parts: parts, vector: v}, nil
 	default:
-		defer releaseVector(vector)
+		defer releaseVector(v)
 		return Frame{whole: e.join(parts, size)}, nil
 	}
 }
@@ -183,7 +184,7 @@ var (
 )
 
 func releaseVector(v *kwire.Vector) {
-	if isSmall := v.State().Reset(); isSmall {
+	if isSmall := (*vector.State)(v).Reset(); isSmall {
 		vectors.Put(v)
 	}
 }
