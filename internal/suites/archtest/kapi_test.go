@@ -14,7 +14,7 @@ func kapiLayers(names ...string) []string {
 	patterns := []string{
 		"kwire", "kwire/codec", "kreflect", "kframe", "kerror", "kenum",
 		"gen/kafka", "internal/byaddress", "internal/kafkadata/...", "internal/poison",
-		"internal/text/printable", "internal/text/schemafacts",
+		"internal/text/printable", "internal/text/schemafacts", "internal/vector",
 	}
 	for _, name := range names {
 		patterns = append(patterns, "kapi/internal/"+name+"/...")
