@@ -20,7 +20,7 @@ import (
 //	the handler                                 the client gets
 //	returns a code                              Kafka's response for a failed request
 //	... or sets it, for all of Fetch, Metadata  the code in each item, which is all that Java and librdkafka read
-//	sets a code that the version lacks          a failed request
+//	sets a code that the version lacks          a failed request; in a private API, with the handler's results
 //	fails a group                               no offsets for it, because sarama would read them
 //	fails anything without a message            null, because Java shows "" instead of the code's own text
 //
@@ -71,9 +71,28 @@ func (d *Draft) exposeFailures() (kwire.Message, error) {
 		resp = withoutOffsetsOfFailedGroups(resp)
 	}
 	if code := h.codes.OmittedCode(resp, version); code != kerror.None {
-		return FailedRequest(resp, req, version, code)
+		return d.omittedFailure(resp, code)
 	}
 	return resp, nil
+}
+
+// omittedFailure returns the response to a request whose handler has set a code that the version lacks.
+// In a private API, it keeps the handler's results if the code fits at the top level. Other items may
+// have succeeded, so that code must not make the client send the request again.
+func (d *Draft) omittedFailure(resp kwire.Message, code kerror.Code) (kwire.Message, error) {
+	if d.rules.key == apis.PrivateKey {
+		final := code
+		if code.Retriable() {
+			final = kerror.UnknownServerError
+		}
+
+		failed := byname.ShallowCopy(resp)
+		byname.SetInt(byname.Field(failed, "ErrorCode"), int64(final))
+		if d.rules.codes.SentIn(failed, d.version).HasFailure {
+			return failed, nil
+		}
+	}
+	return FailedRequest(resp, d.req, d.version, code)
 }
 
 // FailedRequest returns the response to a request that has failed as a whole. It has the type of filled.
