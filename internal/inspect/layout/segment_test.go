@@ -133,12 +133,14 @@ func TestSegmentWithCorruptLength(t *testing.T) {
 
 // An operator cuts off a torn write, and would lose the whole batches behind a corrupt length.
 func TestCorruptLengthIsNoTornWrite(t *testing.T) {
-	for index := range 4 {
-		for bit := range 32 {
-			got := readSegment(t, withLengthChanged(t, 4, index, 1<<bit))
+	for _, zeros := range []int{0, 4096} { // a preallocated segment ends with zeros
+		for index := range 4 {
+			for bit := range 32 {
+				got := readSegment(t, append(withLengthChanged(t, 4, index, 1<<bit), make([]byte, zeros)...))
 
-			if last := got[len(got)-1]; strings.Contains(last, "the segment ends") {
-				t.Errorf("bit %d of batch %d: %s", bit, index, last)
+				if last := got[len(got)-1]; strings.Contains(last, "the segment ends") {
+					t.Errorf("bit %d of batch %d, before %d zeros: %s", bit, index, zeros, last)
+				}
 			}
 		}
 	}
