@@ -41,6 +41,7 @@ func Names(m kwire.Message, version int16) iter.Seq2[kreflect.Entity, string] {
 //
 // A malformed subscription or assignment causes no error. The selection includes its topic names if
 // all of them can be read, as in the incomplete subscriptions of kafka-go, and none of them otherwise.
+// However, Filter fails if it must remove a topic whose entry is cut short.
 func TopicNames() *kframe.Selection[string] { return topicNames.Get(selectTopicNames) }
 
 var topicNames lazy.Value[*kframe.Selection[string]]

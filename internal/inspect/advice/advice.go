@@ -51,7 +51,7 @@ func Messages(catalog *layout.Catalog, in Input, controls *Controls, opts layout
 				return
 			}
 			a.offset += len(d.Bytes)
-			a.isAfterFault = a.isAfterFault || !d.WellFormed()
+			a.isAfterFault = !d.WellFormed()
 		}
 	}
 }
@@ -66,7 +66,7 @@ type adviser struct {
 
 	offset   int // of the current message in input
 	searches int // how often adviseOnRequest has tried every schema
-	// isAfterFault is set once a message was malformed. Its size may have been none, so the next need not be a frame.
+	// isAfterFault is set if the previous message was malformed. It may have had no size, so this need not be a frame.
 	isAfterFault bool
 }
 
