@@ -105,6 +105,7 @@ const removals = `
 	branch unapproved main && edit Ping 's/"0-1"/"1"/' && commit
 	branch approved && approve
 	branch squashed unapproved && commit "$(printf 'Tidy up\r\n\r\nDrops: Ping from 0-1 to 1 \r\n\r\nMore text.')"
+	branch listed unapproved && commit "$(printf 'Tidy up\n\n* Drops: Ping from 0-1 to 1 (#12)')"
 	branch longer_line unapproved && commit "Drops: Ping from 0-1 to 1-2"
 
 	branch retyped approved && edit Ping s/int32/int64/ && commit
@@ -123,9 +124,10 @@ func TestWorkflowApprovesOnlyTheNamedRemoval(t *testing.T) {
 
 	const passes, fails = "the job passes", "the job fails with 1"
 	for branch, want := range map[string][]string{
-		"unapproved":    {"version 0 removed", fails},
+		"unapproved":    {"version 0 removed", "not approved: Drops: Ping from 0-1 to 1", fails},
 		"approved":      {"version 0 removed", passes},
 		"squashed":      {"version 0 removed", passes},
+		"listed":        {"version 0 removed", passes},
 		"longer_line":   {"version 0 removed", fails},
 		"retyped":       {"Count: type int64, was int32", "make the change in a new version", fails},
 		"more_versions": {"versions 0-1 removed", fails},
