@@ -27,14 +27,14 @@ var faults = []fault{
 	{
 		name: "AnyTagOmitsField",
 		file: "fetch_response.go",
-		old:  "|| m.CurrentLeader != nil ||",
-		new:  "|| (m.CurrentLeader != nil && !ACTIVE) ||",
+		old:  "|| elem.CurrentLeader != nil ||",
+		new:  "|| (elem.CurrentLeader != nil && !ACTIVE) ||",
 	},
 	{
 		name: "AnyTagOmitsUnknownTags",
 		file: "fetch_response.go",
-		old:  "m.SnapshotId != nil || !m.UnknownTags.IsEmpty()",
-		new:  "m.SnapshotId != nil || (!m.UnknownTags.IsEmpty() && !ACTIVE)",
+		old:  "elem.SnapshotId != nil || !elem.UnknownTags.IsEmpty()",
+		new:  "elem.SnapshotId != nil || (!elem.UnknownTags.IsEmpty() && !ACTIVE)",
 	},
 	{
 		name: "AnyTagComparesWithZero",
