@@ -77,20 +77,22 @@ func (d *Draft) exposeFailures() (kwire.Message, error) {
 }
 
 // omittedFailure returns the response to a request whose handler has set a code that the version lacks.
-// In a private API, it keeps the handler's results if the code fits at the top level. Other items may
-// have succeeded, so that code must not make the client send the request again.
+// If that code is for an item of a private API, other items may have succeeded. So the response keeps
+// their results if it has a code at the top level, and must not make the client send the request again.
 func (d *Draft) omittedFailure(resp kwire.Message, code kerror.Code) (kwire.Message, error) {
-	if d.rules.key == apis.PrivateKey {
-		final := code
-		if code.Retriable() {
-			final = kerror.UnknownServerError
-		}
+	isForItem := d.rules.codes.TopLevelCode(resp) == kerror.None
+	if d.rules.key != apis.PrivateKey || !isForItem {
+		return FailedRequest(resp, d.req, d.version, code)
+	}
 
-		failed := byname.ShallowCopy(resp)
-		byname.SetInt(byname.Field(failed, "ErrorCode"), int64(final))
-		if d.rules.codes.SentIn(failed, d.version).HasFailure {
-			return failed, nil
-		}
+	if code.Retriable() || code == kerror.RebootstrapRequired {
+		code = kerror.UnknownServerError
+	}
+
+	failed := byname.ShallowCopy(resp)
+	kreflect.SetErrorCode(failed, code)
+	if d.rules.codes.SentIn(failed, d.version).HasFailure {
+		return failed, nil
 	}
 	return FailedRequest(resp, d.req, d.version, code)
 }
