@@ -113,15 +113,7 @@ func (b segmentBatch) blameOr(fault string) string {
 
 // endsBefore reports whether data starts with a whole batch that is smaller than the size that it claims.
 func endsBefore(data BatchStart, size int64) bool {
-	data = data[:min(int64(len(data)), size-1)]
-	if data.HasCorruptLength() {
-		return true
-	}
-
-	// That looks for the end of a batch only before another, or near the end of the data.
-	// In a preallocated segment, the last batch is followed by zeros.
-	nearZeros := len(bytes.TrimRight(data, "\x00")) + magicEnd - 1
-	return nearZeros < len(data) && data[:nearZeros].HasCorruptLength()
+	return data[:min(int64(len(data)), size-1)].HasCorruptLength()
 }
 
 func invalidSize(at, size int64) string {

@@ -146,6 +146,17 @@ func TestCorruptLengthIsNoTornWrite(t *testing.T) {
 	}
 }
 
+func TestCorruptLengthIsFoundIfTheBatchEndsWithZerosToo(t *testing.T) {
+	segment := append(batchOf(t, nil, []byte("k"), make([]byte, 40)), make([]byte, 4096)...)
+	segment[9] ^= 1 // adds 65,536 to the length
+
+	got := readSegment(t, segment)
+
+	if want := "at byte 0: invalid batch size"; len(got) != 1 || !strings.HasPrefix(got[0], want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestTornWriteIsFoundAfterAnEarlierCorruptBatch(t *testing.T) {
 	segment := withLengthChanged(t, 3, 0, 0)[:200]
 	segment[68] ^= 1 // in the first value
