@@ -106,6 +106,7 @@ const removals = `
 	branch approved && approve
 	branch squashed unapproved && commit "$(printf 'Tidy up\r\n\r\nDrops: Ping from 0-1 to 1 \r\n\r\nMore text.')"
 	branch listed unapproved && commit "$(printf 'Tidy up\n\n* Drops: Ping from 0-1 to 1 (#12)')"
+	branch quoted unapproved && commit "The job says: not approved: Drops: Ping from 0-1 to 1"
 	branch longer_line unapproved && commit "Drops: Ping from 0-1 to 1-2"
 
 	branch retyped approved && edit Ping s/int32/int64/ && commit
@@ -128,6 +129,7 @@ func TestWorkflowApprovesOnlyTheNamedRemoval(t *testing.T) {
 		"approved":      {"version 0 removed", passes},
 		"squashed":      {"version 0 removed", passes},
 		"listed":        {"version 0 removed", passes},
+		"quoted":        {"version 0 removed", fails},
 		"longer_line":   {"version 0 removed", fails},
 		"retyped":       {"Count: type int64, was int32", "make the change in a new version", fails},
 		"more_versions": {"versions 0-1 removed", fails},
