@@ -426,38 +426,8 @@ func (m *DescribeQuorumResponseTopicData) encode(e *codec.Encoder, b []byte, ver
 	if e.Failed() {
 		return b
 	}
-	for j, list := 0, m.Partitions; j < len(list); j++ {
-		elem := &list[j]
-		b = codec.Extend(b, 6)
-		p := codec.LastRun(b, 6)
-		p.PutInt32(0, elem.PartitionIndex)
-		p.PutErrorCode(4, elem.ErrorCode)
-
-		if version >= 2 {
-			b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(elem.ErrorMessage), "ErrorMessage"), elem.ErrorMessage)
-		}
-
-		b = codec.Extend(b, 17)
-		p = codec.LastRun(b, 17)
-		p.PutInt32(0, elem.LeaderId)
-		p.PutInt32(4, elem.LeaderEpoch)
-		p.PutInt64(8, elem.HighWatermark)
-
-		p.PutNoElements(16, codec.Compact, elem.CurrentVoters == nil)
-		if len(elem.CurrentVoters) != 0 {
-			if b = elem.encodeCurrentVoters(e, b[:len(b)-1], version); e.Failed() {
-				return e.InElement(b, "Partitions", j)
-			}
-		}
-
-		if len(elem.Observers) == 0 {
-			b = codec.AppendNoElements(b, codec.Compact, elem.Observers == nil)
-		} else if b = elem.encodeObservers(e, b, version); e.Failed() {
-			return e.InElement(b, "Partitions", j)
-		}
-
-		b = e.UnknownTags(b, elem.UnknownTags)
-		if e.Failed() {
+	for j := range m.Partitions {
+		if b = m.Partitions[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Partitions", j)
 		}
 	}
@@ -470,46 +440,8 @@ func (m *DescribeQuorumResponseTopicData) decode(d *codec.Decoder, b []byte, i i
 
 	i = codec.InnerArray(d, b, i, codec.Compact, 25, &m.Partitions, &slabs.PartitionData, remaining, "Partitions")
 	partitionsLeft := codec.Groups(remaining, len(m.Partitions))
-	for j, list := 0, m.Partitions; j < len(list); j++ {
-		elem := &list[j]
-		if len(b)-i < 6 {
-			return d.InElement(d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2"), "Partitions", j)
-		}
-		p := codec.RunAt(b, i, 6)
-		elem.PartitionIndex = p.Int32(0)
-		elem.ErrorCode = p.ErrorCode(4)
-		i += 6
-
-		if version >= 2 {
-			i = d.CompactNullString(b, i, &elem.ErrorMessage, "ErrorMessage")
-		} else {
-			elem.ErrorMessage = kwire.StringOf("")
-		}
-
-		if i < 0 || len(b)-i < 16 {
-			return d.InElement(d.ShortRun(b, i, "LeaderId:4 LeaderEpoch:4 HighWatermark:8"), "Partitions", j)
-		}
-		p = codec.RunAt(b, i, 16)
-		elem.LeaderId = p.Int32(0)
-		elem.LeaderEpoch = p.Int32(4)
-		elem.HighWatermark = p.Int64(8)
-		i += 16
-
-		if codec.NoElements(b, i, codec.Compact, &elem.CurrentVoters) {
-			i++
-		} else if i = elem.decodeCurrentVoters(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
-			return d.InElement(i, "Partitions", j)
-		}
-
-		if codec.NoElements(b, i, codec.Compact, &elem.Observers) {
-			i++
-		} else if i = elem.decodeObservers(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
-			return d.InElement(i, "Partitions", j)
-		}
-
-		if codec.NoTags(b, i) {
-			i++ // skip the tag count, 0
-		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
+	for j := range m.Partitions {
+		if i = m.Partitions[j].decode(d, b, i, version, slabs, partitionsLeft-j); i < 0 {
 			return d.InElement(i, "Partitions", j)
 		}
 	}
@@ -517,8 +449,22 @@ func (m *DescribeQuorumResponseTopicData) decode(d *codec.Decoder, b []byte, i i
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// encodeCurrentVoters is for an array that has elements.
-func (m *DescribeQuorumResponsePartitionData) encodeCurrentVoters(e *codec.Encoder, b []byte, version int16) []byte {
+func (m *DescribeQuorumResponsePartitionData) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = codec.Extend(b, 6)
+	p := codec.LastRun(b, 6)
+	p.PutInt32(0, m.PartitionIndex)
+	p.PutErrorCode(4, m.ErrorCode)
+
+	if version >= 2 {
+		b = codec.AppendValue(e.CompactStringLen(b, codec.NullStringLen(m.ErrorMessage), "ErrorMessage"), m.ErrorMessage)
+	}
+
+	b = codec.Extend(b, 16)
+	p = codec.LastRun(b, 16)
+	p.PutInt32(0, m.LeaderId)
+	p.PutInt32(4, m.LeaderEpoch)
+	p.PutInt64(8, m.HighWatermark)
+
 	b = codec.AppendCompactLen(b, len(m.CurrentVoters))
 	if e.Failed() {
 		return b
@@ -529,46 +475,55 @@ func (m *DescribeQuorumResponsePartitionData) encodeCurrentVoters(e *codec.Encod
 		}
 	}
 
-	return b
-}
-
-// decodeCurrentVoters is for an array that has elements.
-func (m *DescribeQuorumResponsePartitionData) decodeCurrentVoters(d *codec.Decoder, b []byte, i int, version int16, slabs *describeQuorumResponseSlabs, remaining int) int {
-	i = codec.InnerArray(d, b, i, codec.Compact, 13, &m.CurrentVoters, &slabs.ReplicaState, 2*remaining, "CurrentVoters")
-	for j := range m.CurrentVoters {
-		if i = m.CurrentVoters[j].decode(d, b, i, version); i < 0 {
-			return d.InElement(i, "CurrentVoters", j)
-		}
-	}
-
-	return i
-}
-
-// encodeObservers is for an array that has elements.
-func (m *DescribeQuorumResponsePartitionData) encodeObservers(e *codec.Encoder, b []byte, version int16) []byte {
 	b = codec.AppendCompactLen(b, len(m.Observers))
-	if e.Failed() {
-		return b
-	}
 	for j := range m.Observers {
 		if b = m.Observers[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Observers", j)
 		}
 	}
 
-	return b
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decodeObservers is for an array that has elements.
-func (m *DescribeQuorumResponsePartitionData) decodeObservers(d *codec.Decoder, b []byte, i int, version int16, slabs *describeQuorumResponseSlabs, remaining int) int {
-	i = codec.InnerArray(d, b, i, codec.Compact, 13, &m.Observers, &slabs.ReplicaState, 2*remaining, "Observers")
+func (m *DescribeQuorumResponsePartitionData) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *describeQuorumResponseSlabs, remaining int) int {
+	if len(b)-i < 6 {
+		return d.ShortRun(b, i, "PartitionIndex:4 ErrorCode:2")
+	}
+	p := codec.RunAt(b, i, 6)
+	m.PartitionIndex = p.Int32(0)
+	m.ErrorCode = p.ErrorCode(4)
+	i += 6
+
+	if version >= 2 {
+		i = d.CompactNullString(b, i, &m.ErrorMessage, "ErrorMessage")
+	} else {
+		m.ErrorMessage = kwire.StringOf("")
+	}
+
+	if i < 0 || len(b)-i < 16 {
+		return d.ShortRun(b, i, "LeaderId:4 LeaderEpoch:4 HighWatermark:8")
+	}
+	p = codec.RunAt(b, i, 16)
+	m.LeaderId = p.Int32(0)
+	m.LeaderEpoch = p.Int32(4)
+	m.HighWatermark = p.Int64(8)
+	i += 16
+
+	i = codec.SparseArray(d, b, i, codec.Compact, 13, &m.CurrentVoters, &slabs.ReplicaState, 2*remaining, "CurrentVoters")
+	for j := range m.CurrentVoters {
+		if i = m.CurrentVoters[j].decode(d, b, i, version); i < 0 {
+			return d.InElement(i, "CurrentVoters", j)
+		}
+	}
+
+	i = codec.SparseArray(d, b, i, codec.Compact, 13, &m.Observers, &slabs.ReplicaState, 2*remaining, "Observers")
 	for j := range m.Observers {
 		if i = m.Observers[j].decode(d, b, i, version); i < 0 {
 			return d.InElement(i, "Observers", j)
 		}
 	}
 
-	return i
+	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *DescribeQuorumResponseNode) encode(e *codec.Encoder, b []byte, version int16) []byte {

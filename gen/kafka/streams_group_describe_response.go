@@ -928,26 +928,8 @@ func (m *StreamsGroupDescribeResponseTopology) encode(e *codec.Encoder, b []byte
 	b = codec.AppendInt32(b, m.Epoch)
 
 	b = codec.AppendCompactLen(b, codec.NullableLen(m.Subtopologies))
-	for j, list := 0, m.Subtopologies; j < len(list); j++ {
-		elem := &list[j]
-		b = append(e.CompactStringLen(b, len(elem.SubtopologyId), "SubtopologyId"), elem.SubtopologyId...)
-		b = e.Strings(b, codec.Compact, elem.SourceTopics, "SourceTopics")
-		b = e.Strings(b, codec.Compact, elem.RepartitionSinkTopics, "RepartitionSinkTopics")
-
-		if len(elem.StateChangelogTopics) == 0 {
-			b = codec.AppendNoElements(b, codec.Compact, elem.StateChangelogTopics == nil)
-		} else if b = elem.encodeStateChangelogTopics(e, b, version); e.Failed() {
-			return e.InElement(b, "Subtopologies", j)
-		}
-
-		if len(elem.RepartitionSourceTopics) == 0 {
-			b = codec.AppendNoElements(b, codec.Compact, elem.RepartitionSourceTopics == nil)
-		} else if b = elem.encodeRepartitionSourceTopics(e, b, version); e.Failed() {
-			return e.InElement(b, "Subtopologies", j)
-		}
-
-		b = e.UnknownTags(b, elem.UnknownTags)
-		if e.Failed() {
+	for j := range m.Subtopologies {
+		if b = m.Subtopologies[j].encode(e, b, version); e.Failed() {
 			return e.InElement(b, "Subtopologies", j)
 		}
 	}
@@ -964,27 +946,8 @@ func (m *StreamsGroupDescribeResponseTopology) decode(d *codec.Decoder, b []byte
 
 	i = codec.InnerArray(d, b, i, codec.Compact|codec.Nullable, 6, &m.Subtopologies, &slabs.Subtopology, remaining, "Subtopologies")
 	subtopologiesLeft := codec.Groups(remaining, len(m.Subtopologies))
-	for j, list := 0, m.Subtopologies; j < len(list); j++ {
-		elem := &list[j]
-		i = d.CompactString(b, i, &elem.SubtopologyId, "SubtopologyId")
-		i = d.Strings(b, i, codec.Compact, &elem.SourceTopics, &slabs.strings, 2*(subtopologiesLeft-j), "SourceTopics")
-		i = d.Strings(b, i, codec.Compact, &elem.RepartitionSinkTopics, &slabs.strings, 2*(subtopologiesLeft-j), "RepartitionSinkTopics")
-
-		if codec.NoElements(b, i, codec.Compact, &elem.StateChangelogTopics) {
-			i++
-		} else if i = elem.decodeStateChangelogTopics(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
-			return d.InElement(i, "Subtopologies", j)
-		}
-
-		if codec.NoElements(b, i, codec.Compact, &elem.RepartitionSourceTopics) {
-			i++
-		} else if i = elem.decodeRepartitionSourceTopics(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
-			return d.InElement(i, "Subtopologies", j)
-		}
-
-		if codec.NoTags(b, i) {
-			i++ // skip the tag count, 0
-		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
+	for j := range m.Subtopologies {
+		if i = m.Subtopologies[j].decode(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
 			return d.InElement(i, "Subtopologies", j)
 		}
 	}
@@ -992,8 +955,11 @@ func (m *StreamsGroupDescribeResponseTopology) decode(d *codec.Decoder, b []byte
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// encodeStateChangelogTopics is for an array that has elements.
-func (m *StreamsGroupDescribeResponseSubtopology) encodeStateChangelogTopics(e *codec.Encoder, b []byte, version int16) []byte {
+func (m *StreamsGroupDescribeResponseSubtopology) encode(e *codec.Encoder, b []byte, version int16) []byte {
+	b = append(e.CompactStringLen(b, len(m.SubtopologyId), "SubtopologyId"), m.SubtopologyId...)
+	b = e.Strings(b, codec.Compact, m.SourceTopics, "SourceTopics")
+	b = e.Strings(b, codec.Compact, m.RepartitionSinkTopics, "RepartitionSinkTopics")
+
 	b = codec.AppendCompactLen(b, len(m.StateChangelogTopics))
 	if e.Failed() {
 		return b
@@ -1004,12 +970,22 @@ func (m *StreamsGroupDescribeResponseSubtopology) encodeStateChangelogTopics(e *
 		}
 	}
 
-	return b
+	b = codec.AppendCompactLen(b, len(m.RepartitionSourceTopics))
+	for j := range m.RepartitionSourceTopics {
+		if b = m.RepartitionSourceTopics[j].encode(e, b, version); e.Failed() {
+			return e.InElement(b, "RepartitionSourceTopics", j)
+		}
+	}
+
+	return e.UnknownTags(b, m.UnknownTags)
 }
 
-// decodeStateChangelogTopics is for an array that has elements.
-func (m *StreamsGroupDescribeResponseSubtopology) decodeStateChangelogTopics(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
-	i = codec.InnerArray(d, b, i, codec.Compact, 9, &m.StateChangelogTopics, &slabs.TopicInfo, 2*remaining, "StateChangelogTopics")
+func (m *StreamsGroupDescribeResponseSubtopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
+	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
+	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 2*remaining, "SourceTopics")
+	i = d.Strings(b, i, codec.Compact, &m.RepartitionSinkTopics, &slabs.strings, 2*remaining, "RepartitionSinkTopics")
+
+	i = codec.SparseArray(d, b, i, codec.Compact, 9, &m.StateChangelogTopics, &slabs.TopicInfo, 2*remaining, "StateChangelogTopics")
 	stateChangelogTopicsLeft := codec.Groups(remaining, len(m.StateChangelogTopics))
 	for j := range m.StateChangelogTopics {
 		if i = m.StateChangelogTopics[j].decode(d, b, i, version, slabs, stateChangelogTopicsLeft-j); i < 0 {
@@ -1017,27 +993,7 @@ func (m *StreamsGroupDescribeResponseSubtopology) decodeStateChangelogTopics(d *
 		}
 	}
 
-	return i
-}
-
-// encodeRepartitionSourceTopics is for an array that has elements.
-func (m *StreamsGroupDescribeResponseSubtopology) encodeRepartitionSourceTopics(e *codec.Encoder, b []byte, version int16) []byte {
-	b = codec.AppendCompactLen(b, len(m.RepartitionSourceTopics))
-	if e.Failed() {
-		return b
-	}
-	for j := range m.RepartitionSourceTopics {
-		if b = m.RepartitionSourceTopics[j].encode(e, b, version); e.Failed() {
-			return e.InElement(b, "RepartitionSourceTopics", j)
-		}
-	}
-
-	return b
-}
-
-// decodeRepartitionSourceTopics is for an array that has elements.
-func (m *StreamsGroupDescribeResponseSubtopology) decodeRepartitionSourceTopics(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
-	i = codec.InnerArray(d, b, i, codec.Compact, 9, &m.RepartitionSourceTopics, &slabs.TopicInfo, 2*remaining, "RepartitionSourceTopics")
+	i = codec.SparseArray(d, b, i, codec.Compact, 9, &m.RepartitionSourceTopics, &slabs.TopicInfo, 2*remaining, "RepartitionSourceTopics")
 	repartitionSourceTopicsLeft := codec.Groups(remaining, len(m.RepartitionSourceTopics))
 	for j := range m.RepartitionSourceTopics {
 		if i = m.RepartitionSourceTopics[j].decode(d, b, i, version, slabs, repartitionSourceTopicsLeft-j); i < 0 {
@@ -1045,7 +1001,7 @@ func (m *StreamsGroupDescribeResponseSubtopology) decodeRepartitionSourceTopics(
 		}
 	}
 
-	return i
+	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *StreamsGroupDescribeResponseMember) encode(e *codec.Encoder, b []byte, version int16) []byte {

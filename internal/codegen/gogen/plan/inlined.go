@@ -23,7 +23,8 @@ import (
 
 // inlinedStructs returns the structs whose code goes into the loop over the array that contains
 // them. Such a struct must not be used anywhere else. It may hold other structs only if its array
-// is itself inside an array, and the loop has a short step for each of them.
+// is itself inside an array, and the loop has a short step for each of them. It may have only one
+// inner array, because with more, an element could take more calls than it saves.
 func (a *analysis) inlinedStructs() structSet {
 	users := map[*model.Struct][]*model.Field{}
 	for _, s := range a.m.LiveStructs() {
@@ -45,10 +46,22 @@ func (a *analysis) inlinedStructs() structSet {
 }
 
 func (a *analysis) fitsIntoLoop(s *model.Struct) bool {
-	if a.innerElems[s] {
-		return !slices.ContainsFunc(s.LiveFields(), lacksShortStep)
+	fields := s.LiveFields()
+	if !a.innerElems[s] {
+		return !slices.ContainsFunc(fields, holdsStruct)
 	}
-	return !slices.ContainsFunc(s.LiveFields(), holdsStruct)
+	return !slices.ContainsFunc(fields, lacksShortStep) && len(untaggedStructArrays(s)) <= 1
+}
+
+// untaggedStructArrays returns the arrays of structs that s has outside its tag section, in any version.
+func untaggedStructArrays(s *model.Struct) []*model.Field {
+	var arrays []*model.Field
+	for _, f := range s.LiveFields() {
+		if f.IsStructArray() && !untaggedVersions(f).Empty() {
+			arrays = append(arrays, f)
+		}
+	}
+	return arrays
 }
 
 func holdsStruct(f *model.Field) bool { return f.Type.Inner() != nil }
@@ -102,12 +115,12 @@ func (p *planner) endsWithLongRun(v model.Versions) bool {
 	return step.Run == p.openRun && step.usesP()
 }
 
-// arrayFunctions plans the methods for the inner arrays of the inlined struct s, in the variant v.
+// arrayFunctions plans the methods for the inner array of the inlined struct s, in the variant v.
 func (a *analysis) arrayFunctions(s *model.Struct, v model.Versions) []Function {
 	var functions []Function
-	for _, f := range s.LiveFields() {
+	for _, f := range untaggedStructArrays(s) {
 		untagged := untaggedVersions(f).Intersect(v)
-		if !f.IsStructArray() || untagged.Empty() {
+		if untagged.Empty() {
 			continue
 		}
 

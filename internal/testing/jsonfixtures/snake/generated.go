@@ -1575,27 +1575,8 @@ func (m *StreamsGroupDescribeResponseTopology) decode(d *codec.Decoder, b []byte
 
 	i = codec.InnerArray(d, b, i, codec.Compact|codec.Nullable, 6, &m.Subtopologies, &slabs.Subtopology, remaining, "Subtopologies")
 	subtopologiesLeft := codec.Groups(remaining, len(m.Subtopologies))
-	for j, list := 0, m.Subtopologies; j < len(list); j++ {
-		elem := &list[j]
-		i = d.CompactString(b, i, &elem.SubtopologyId, "SubtopologyId")
-		i = d.Strings(b, i, codec.Compact, &elem.SourceTopics, &slabs.strings, 2*(subtopologiesLeft-j), "SourceTopics")
-		i = d.Strings(b, i, codec.Compact, &elem.RepartitionSinkTopics, &slabs.strings, 2*(subtopologiesLeft-j), "RepartitionSinkTopics")
-
-		if codec.NoElements(b, i, codec.Compact, &elem.StateChangelogTopics) {
-			i++
-		} else if i = elem.decodeStateChangelogTopics(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
-			return d.InElement(i, "Subtopologies", j)
-		}
-
-		if codec.NoElements(b, i, codec.Compact, &elem.RepartitionSourceTopics) {
-			i++
-		} else if i = elem.decodeRepartitionSourceTopics(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
-			return d.InElement(i, "Subtopologies", j)
-		}
-
-		if codec.NoTags(b, i) {
-			i++ // skip the tag count, 0
-		} else if i = d.UnknownTags(b, i, &elem.UnknownTags); i < 0 {
+	for j := range m.Subtopologies {
+		if i = m.Subtopologies[j].decode(d, b, i, version, slabs, subtopologiesLeft-j); i < 0 {
 			return d.InElement(i, "Subtopologies", j)
 		}
 	}
@@ -1603,9 +1584,12 @@ func (m *StreamsGroupDescribeResponseTopology) decode(d *codec.Decoder, b []byte
 	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
-// decodeStateChangelogTopics is for an array that has elements.
-func (m *StreamsGroupDescribeResponseSubtopology) decodeStateChangelogTopics(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
-	i = codec.InnerArray(d, b, i, codec.Compact, 9, &m.StateChangelogTopics, &slabs.TopicInfo, 2*remaining, "StateChangelogTopics")
+func (m *StreamsGroupDescribeResponseSubtopology) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
+	i = d.CompactString(b, i, &m.SubtopologyId, "SubtopologyId")
+	i = d.Strings(b, i, codec.Compact, &m.SourceTopics, &slabs.strings, 2*remaining, "SourceTopics")
+	i = d.Strings(b, i, codec.Compact, &m.RepartitionSinkTopics, &slabs.strings, 2*remaining, "RepartitionSinkTopics")
+
+	i = codec.SparseArray(d, b, i, codec.Compact, 9, &m.StateChangelogTopics, &slabs.TopicInfo, 2*remaining, "StateChangelogTopics")
 	stateChangelogTopicsLeft := codec.Groups(remaining, len(m.StateChangelogTopics))
 	for j := range m.StateChangelogTopics {
 		if i = m.StateChangelogTopics[j].decode(d, b, i, version, slabs, stateChangelogTopicsLeft-j); i < 0 {
@@ -1613,12 +1597,7 @@ func (m *StreamsGroupDescribeResponseSubtopology) decodeStateChangelogTopics(d *
 		}
 	}
 
-	return i
-}
-
-// decodeRepartitionSourceTopics is for an array that has elements.
-func (m *StreamsGroupDescribeResponseSubtopology) decodeRepartitionSourceTopics(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
-	i = codec.InnerArray(d, b, i, codec.Compact, 9, &m.RepartitionSourceTopics, &slabs.TopicInfo, 2*remaining, "RepartitionSourceTopics")
+	i = codec.SparseArray(d, b, i, codec.Compact, 9, &m.RepartitionSourceTopics, &slabs.TopicInfo, 2*remaining, "RepartitionSourceTopics")
 	repartitionSourceTopicsLeft := codec.Groups(remaining, len(m.RepartitionSourceTopics))
 	for j := range m.RepartitionSourceTopics {
 		if i = m.RepartitionSourceTopics[j].decode(d, b, i, version, slabs, repartitionSourceTopicsLeft-j); i < 0 {
@@ -1626,7 +1605,7 @@ func (m *StreamsGroupDescribeResponseSubtopology) decodeRepartitionSourceTopics(
 		}
 	}
 
-	return i
+	return d.UnknownTags(b, i, &m.UnknownTags)
 }
 
 func (m *StreamsGroupDescribeResponseMember) decode(d *codec.Decoder, b []byte, i int, version int16, slabs *streamsGroupDescribeResponseSlabs, remaining int) int {
