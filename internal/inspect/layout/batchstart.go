@@ -1,6 +1,7 @@
 package layout
 
 import (
+	"bytes"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -78,6 +79,22 @@ func (b BatchStart) HasCorruptLength() bool {
 	}
 	_, _, err := records.ReadBatch(b, nil)
 	return errors.Is(err, kwire.ErrBadLength)
+}
+
+// withoutPadding returns b without the zeros of a preallocated segment. A batch can end with zeros
+// of its own, so it keeps as many as make the checksum match, or else all. Only format 2 needs this,
+// because a message of an older format has the lengths of its parts.
+func (b BatchStart) withoutPadding() BatchStart {
+	if len(b) < batchHeaderSize || b.magic() != 2 {
+		return b
+	}
+
+	end := max(len(bytes.TrimRight(b, "\x00")), batchHeaderSize)
+	_, stored, computed := b[:end].checksums()
+	for table := crc32.MakeTable(crc32.Castagnoli); computed != stored && end < len(b); end++ {
+		computed = crc32.Update(computed, table, b[end:end+1])
+	}
+	return b[:end]
 }
 
 // DescribeTruncated returns a phrase such as "30 bytes of a batch of 70".

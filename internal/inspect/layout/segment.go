@@ -113,7 +113,7 @@ func (b segmentBatch) blameOr(fault string) string {
 
 // endsBefore reports whether data starts with a whole batch that is smaller than the size that it claims.
 func endsBefore(data BatchStart, size int64) bool {
-	return data[:min(int64(len(data)), size-1)].HasCorruptLength()
+	return data[:min(int64(len(data)), size-1)].withoutPadding().HasCorruptLength()
 }
 
 func invalidSize(at, size int64) string {
