@@ -89,7 +89,8 @@ func (b BatchStart) withoutPadding() BatchStart {
 		return b
 	}
 
-	end := max(len(bytes.TrimRight(b, "\x00")), batchHeaderSize)
+	// The last bytes before the zeros may be another batch, which is cut off before its magic.
+	end := max(len(bytes.TrimRight(b, "\x00"))-(magicEnd-1), batchHeaderSize)
 	_, stored, computed := b[:end].checksums()
 	for table := crc32.MakeTable(crc32.Castagnoli); computed != stored && end < len(b); end++ {
 		computed = crc32.Update(computed, table, b[end:end+1])

@@ -157,6 +157,16 @@ func TestCorruptLengthIsFoundIfTheBatchEndsWithZerosToo(t *testing.T) {
 	}
 }
 
+func TestCorruptLengthIsFoundBeforeATornWriteAndZeros(t *testing.T) {
+	segment := append(withLengthChanged(t, 2, 0, 1<<16)[:70+16], make([]byte, 500)...) // the second batch lacks its magic
+
+	got := readSegment(t, segment)
+
+	if d := cmp.Diff([]string{"at byte 0: invalid batch size 65606; cannot read the rest"}, got); d != "" {
+		t.Errorf("(-want +got):\n%s", d)
+	}
+}
+
 func TestTornWriteIsFoundAfterAnEarlierCorruptBatch(t *testing.T) {
 	segment := withLengthChanged(t, 3, 0, 0)[:200]
 	segment[68] ^= 1 // in the first value
