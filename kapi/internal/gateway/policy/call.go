@@ -129,7 +129,7 @@ func (c *Call) complete(resp kwire.Message, hasLostName bool) (kwire.Message, er
 	case c.Key == kafka.KeyMetadata:
 		failHiddenTopics(resp, c.req, c.denied)
 	case len(c.denied) > 0:
-		return resp, c.failDeniedTopics(resp)
+		return c.failDeniedTopics(resp)
 	case c.Key == kafka.KeyFetch && hasLostName:
 		c.Session.id = 0 // so the client must name its topics again, and learns that it has lost one
 
