@@ -32,6 +32,14 @@ func GroupErrorWithoutField(m kwire.Message, version int16) kerror.Code {
 	if !lacksGroupErrorField(m, version) {
 		return kerror.None
 	}
+	return GroupError(m, version)
+}
+
+// GroupError is like GroupErrorWithoutField for all versions with a single group.
+func GroupError(m kwire.Message, version int16) kerror.Code {
+	if version >= legacyOffsetFetch.before || !apis.BelongsTo(m, kafka.KeyOffsetFetch) {
+		return kerror.None
+	}
 
 	code := byname.Field(m, "ErrorCode")
 	if groups := byname.Field(m, "Groups"); !byname.IsSet(code) && byname.Len(groups) == 1 {
@@ -54,6 +62,19 @@ func GroupErrorCarriers(m kwire.Message, version int16) (partitions int) {
 	}
 	byname.ForEach(byname.Body(old), "Topics.Partitions", func(reflect.Value) { partitions++ })
 	return partitions
+}
+
+// WithFailedPartitions returns resp, the response to a request that has failed as a whole. But if only its group
+// has the code, the result also fails each partition of req, as version 1 does. resp may be overwritten.
+func WithFailedPartitions(resp, req kwire.Message, version int16) kwire.Message {
+	code := GroupError(resp, version)
+	if code == kerror.None {
+		return resp
+	}
+
+	old, _ := OldForm(req, version)
+	kreflect.Fail(resp, old, version, code)
+	return withGroupErrorInPartitions(resp, groupErrorFrom-1)
 }
 
 // withGroupErrorInPartitions returns m, which uses the legacy fields, or a copy whose

@@ -1,6 +1,7 @@
 package respond
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"reflect"
@@ -22,6 +23,7 @@ import (
 //	... or sets it, for all of Fetch, Metadata  the code in each item, which is all that Java and librdkafka read
 //	sets a code that the version lacks          a failed request; in a private API, with the handler's results
 //	fails a group                               no offsets for it, because sarama would read them
+//	... in OffsetFetch before version 8         the code in each partition too, or aiokafka would skip their records
 //	fails anything without a message            null, because Java shows "" instead of the code's own text
 //
 // If the response has no place for the code, the connection closes.
@@ -57,7 +59,7 @@ func (d *Draft) exposeFailures() (kwire.Message, error) {
 		return resp, nil
 	}
 
-	code := h.codes.TopLevelCode(resp)
+	code := cmp.Or(h.codes.TopLevelCode(resp), legacy.GroupError(resp, version))
 	if code != kerror.None {
 		if items := failedItems(resp, req, version, code); items != nil {
 			return items, nil
@@ -103,7 +105,7 @@ func FailedRequest(filled, req kwire.Message, version int16, code kerror.Code) (
 		return items, nil
 	}
 
-	resp := ErrorResponse(filled, req, version, code)
+	resp := legacy.WithFailedPartitions(ErrorResponse(filled, req, version, code), req, version)
 	if !errcodes.TreeOf(resp).SentIn(resp, version).HasFailure {
 		return nil, fmt.Errorf("closing the connection, because the response has no place for %v "+
 			"(in an API of your own, add an ErrorCode to the response)", code)

@@ -112,7 +112,7 @@ func TestGroupErrorInLegacyOnlyPackage(t *testing.T) {
 	})
 
 	WantAnswer(t, &s, offsetFetchV1, "00000007"+loadingPartition)
-	WantAnswer(t, &s, offsetFetchV2, "00000007"+"00000000"+"000e") // no topics
+	WantAnswer(t, &s, offsetFetchV2, "00000007"+loadingPartition+"000e")
 }
 
 func TestOldFormKeepsErrors(t *testing.T) {
