@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/kgen-go/kgen/internal/byaddress"
+	"github.com/kgen-go/kgen/internal/text/schemafacts"
 	"github.com/kgen-go/kgen/kapi/internal/shared/apis"
 	"github.com/kgen-go/kgen/kapi/internal/shared/byname"
 	"github.com/kgen-go/kgen/kapi/internal/shared/legacy"
@@ -25,7 +26,7 @@ type Tree struct {
 	hasMessages bool      // the tree has a code with a message
 	list        *listScan // nil unless it describes a list
 
-	// These select from fields what makes a struct a result. They omit tagged codes.
+	// These select from fields what makes a struct a result.
 	Codes  []byname.Path
 	Nested []*Tree // the fields that hold further results
 
@@ -72,7 +73,7 @@ func newCodeTree(s *kreflect.Struct, t reflect.Type, versions apis.Range) Tree {
 		if f.Struct != nil {
 			inner = newCodeTree(f.Struct, t.FieldByIndex(index).Type, present)
 		}
-		if len(inner.fields) > 0 || reportsFailure(f) {
+		if len(inner.fields) > 0 || f.IsErrorCode() && schemafacts.ReportsFailure(f.GoName, !f.Tagged.Empty()) {
 			inner.Index = index
 			if f.Struct == nil {
 				inner.describeCode(f, s, t)
@@ -90,7 +91,7 @@ func (t *Tree) addField(f *kreflect.Field, inner Tree) {
 	t.complete = t.complete.Common(inner.complete)
 	t.hasMessages = t.hasMessages || inner.hasMessages
 
-	if f.IsErrorCode() && f.Tagged.Empty() {
+	if f.IsErrorCode() {
 		t.Codes = append(t.Codes, inner.Index)
 	}
 	if len(inner.Codes)+len(inner.Nested) > 0 {
@@ -111,14 +112,6 @@ func (t *Tree) describeCode(code *kreflect.Field, s *kreflect.Struct, goType ref
 		t.message, t.hasMessages = byname.PathOf(goType, name), true
 		t.nullableMessage = t.versions.Common(apis.Range{Lowest: f.Nullable.Low, Highest: f.Nullable.High})
 	}
-}
-
-// reportsFailure reports whether f is a code that means that a request or an item has failed.
-// A tagged code, such as TopicConfigErrorCode, does not; see [kreflect.Errors]. The exceptions
-// are the two names to which [kreflect.Fail] gives the code of a failed request.
-func reportsFailure(f *kreflect.Field) bool {
-	isMainCode := f.GoName == "ErrorCode" || f.GoName == "PartitionErrorCode"
-	return f.IsErrorCode() && (f.Tagged.Empty() || isMainCode)
 }
 
 // TopLevelCode returns the ErrorCode of resp if a handler has set it, and otherwise None.
