@@ -16,7 +16,8 @@ import (
 // This file decides whether Ask resends a request. A read is resent after any temporary error.
 // A change is resent only if it was never sent, if the broker rejected it and reports no part as
 // done, or if it timed out and is harmless to repeat. A rejection is no proof that the change
-// was not applied; see kapi.Ask. For example:
+// was not applied; see kapi.Ask. A private API can report a part as done in any way, so only a
+// request that has reached the wrong node counts as rejected. For example:
 //
 //	request       result                        decision
 //	ListOffsets   REQUEST_TIMED_OUT             Full: it only reads
@@ -66,6 +67,10 @@ func classify(code kerror.Code) codeClass {
 
 // After returns how Ask resends req after resp, which contains an error code.
 func After(a *apis.API, req, resp kwire.Message) Kind {
+	if !a.IsKafkas() && !isFromWrongNode(resp) {
+		return None
+	}
+
 	var seen [numCodeClasses]bool
 	timedOut := false
 	for e := range kreflect.Errors(resp) {
@@ -96,6 +101,15 @@ func After(a *apis.API, req, resp kwire.Message) Kind {
 		return Brief
 	}
 	return None
+}
+
+// isFromWrongNode reports whether the top-level code of resp says that its sender is not, or not yet, in charge of the request.
+func isFromWrongNode(resp kwire.Message) bool {
+	switch code, _ := kreflect.ErrorCode(resp); code {
+	case kerror.NotController, kerror.NotCoordinator, kerror.CoordinatorNotAvailable, kerror.CoordinatorLoadInProgress:
+		return true
+	}
+	return false
 }
 
 // describesClusterState reports whether the error code at path is part of what the request asked

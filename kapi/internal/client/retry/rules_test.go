@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
+	"github.com/kgen-go/kgen/kapi/internal/fixtures/private"
 	"github.com/kgen-go/kgen/kapi/internal/shared/apis"
 	"github.com/kgen-go/kgen/kapi/internal/shared/byname"
 	"github.com/kgen-go/kgen/kapi/internal/shared/fault"
@@ -90,6 +91,31 @@ func TestAfter(t *testing.T) {
 			resp := responseWith(t, test.req, test.path, test.codes)
 
 			if got := After(apis.Of(test.req), test.req, resp); got != test.want {
+				t.Errorf("got the kind %d, want %d", got, test.want)
+			}
+		})
+	}
+}
+
+func TestAfterInAPrivateAPI(t *testing.T) {
+	for name, test := range map[string]struct {
+		top, item kerror.Code
+		want      Kind
+	}{
+		"not the controller":         {top: kerror.NotController, want: Full},
+		"not the coordinator":        {top: kerror.NotCoordinator, want: Full},
+		"no coordinator":             {top: kerror.CoordinatorNotAvailable, want: Full},
+		"a loading coordinator":      {top: kerror.CoordinatorLoadInProgress, want: Full},
+		"throttled":                  {top: kerror.ThrottlingQuotaExceeded, want: None},
+		"not the leader":             {top: kerror.NotLeaderOrFollower, want: None},
+		"only an item":               {item: kerror.NotCoordinator, want: None},
+		"an item that may be stored": {top: kerror.NotCoordinator, item: kerror.RequestTimedOut, want: None},
+	} {
+		t.Run(name, func(t *testing.T) {
+			req := new(private.EnqueueRequest)
+			resp := &private.EnqueueResponse{ErrorCode: test.top, Results: []private.EnqueueResponseResult{{ErrorCode: test.item}}}
+
+			if got := After(apis.Of(req), req, resp); got != test.want {
 				t.Errorf("got the kind %d, want %d", got, test.want)
 			}
 		})

@@ -184,6 +184,26 @@ func TestSetRouteFollowsTheCoordinatorAndAppliesOnce(t *testing.T) {
 	}
 }
 
+// The code is only in the result of the group, so Ask does not resend the request.
+func TestNextCallFollowsTheCoordinatorAfterAFailedItem(t *testing.T) {
+	n := newNetwork()
+	on(n, func(node int32, req *kafka.OffsetFetchRequest, resp *kafka.OffsetFetchResponse) error {
+		n.shift.Store(1) // the group moves after the first lookup
+		if node != n.coordinator(req.Groups[0].GroupId) {
+			resp.Groups[0].ErrorCode = kerror.NotCoordinator
+		}
+		return nil
+	})
+	c := n.connect(t, 0)
+	c.SetRoute(new(laterGroups), kapi.GroupCoordinator)
+
+	_, first := kapi.Ask(t.Context(), c, newLaterGroups("g1"))
+	_, second := kapi.Ask(t.Context(), c, newLaterGroups("g1"))
+
+	WantError(t, first, kerror.NotCoordinator.Err())
+	WantError(t, second, nil)
+}
+
 // The server may have a private protocol, so Ask must send it nothing but the request.
 func TestAskDoesNotGuessARoute(t *testing.T) {
 	n := newNetwork()
