@@ -124,15 +124,10 @@ func (h *Rules) outline(req kwire.Message, version int16) kwire.Message {
 // ErrorResponse returns the response to a request that fails with code. It has the type
 // of like. The request may use the current fields in a legacy version.
 func ErrorResponse(like, req kwire.Message, version int16, code kerror.Code) kwire.Message {
-	resp := byname.ShallowCopy(like)
-	switch {
-	case !apis.Of(req).IsKafkas():
-		kreflect.Fail(resp, req, version, code)
-	case version < legacy.ListFrom(req):
-		old, _ := legacy.OldForm(req, version)
-		kreflect.ErrorResponse(resp, old, version, code)
-	default:
-		kreflect.ErrorResponse(resp, req, version, code)
+	if version < legacy.ListFrom(req) {
+		req, _ = legacy.OldForm(req, version)
 	}
+	resp := byname.ShallowCopy(like)
+	kreflect.ErrorResponse(resp, req, version, code)
 	return resp
 }
