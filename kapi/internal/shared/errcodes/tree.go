@@ -1,6 +1,7 @@
 package errcodes
 
 import (
+	"cmp"
 	"math"
 	"reflect"
 	"strings"
@@ -124,15 +125,36 @@ func (t *Tree) TopLevelCode(resp kwire.Message) kerror.Code {
 	return kerror.None
 }
 
-// OmittedCode returns a code that a handler has set in resp, if the version omits all failures.
+// OmittedCode returns a code that a handler has set in resp, if the version shows resp or one of its results as a success.
 func (t *Tree) OmittedCode(resp kwire.Message, version int16) kerror.Code {
 	if t.complete.Contains(version) {
 		return kerror.None
 	}
-	if code := t.firstSet(byname.Body(resp)); code != kerror.None && !t.SentIn(resp, version).HasFailure {
+	if code := t.firstSet(byname.Body(resp)); code == kerror.None || !t.SentIn(resp, version).HasFailure {
 		return code
 	}
-	return kerror.None
+	return t.omittedInside(byname.Body(resp), version)
+}
+
+// omittedInside is like OmittedCode for the results inside the struct s, unless s has failed as a whole.
+func (t *Tree) omittedInside(s reflect.Value, version int16) (code kerror.Code) {
+	if t.ownOutcome(s, version).HasFailure {
+		return kerror.None
+	}
+	for _, nested := range t.Nested {
+		if !nested.versions.Contains(version) {
+			continue
+		}
+		eachStruct(s.FieldByIndex(nested.Index), func(result reflect.Value) {
+			var sent Outcome
+			if nested.addSent(&sent, result, version); sent.HasFailure {
+				code = cmp.Or(code, nested.omittedInside(result, version))
+			} else {
+				code = cmp.Or(code, nested.firstSet(result))
+			}
+		})
+	}
+	return code
 }
 
 // firstSet returns the first code in v that is neither None nor its default, or else None. t describes v.
@@ -140,7 +162,7 @@ func (t *Tree) firstSet(v reflect.Value) (code kerror.Code) {
 	if v.Kind() == reflect.Int16 && kerror.Code(v.Int()) != t.defaultCode {
 		return kerror.Code(v.Int())
 	}
-	if t.list != nil && !t.list.hasCode(v) {
+	if t.list != nil && v.Kind() == reflect.Slice && !t.list.hasCode(v) {
 		return kerror.None
 	}
 	eachStruct(v, func(s reflect.Value) {
@@ -166,24 +188,33 @@ func (t *Tree) SentIn(resp kwire.Message, version int16) (sent Outcome) {
 
 func (t *Tree) addSent(sent *Outcome, v reflect.Value, version int16) {
 	eachStruct(v, func(s reflect.Value) {
-		hasCode := false
-		for i := range t.fields {
-			f := &t.fields[i]
-			if code := s.FieldByIndex(f.Index); code.Kind() == reflect.Int16 && f.versions.Contains(version) {
-				if hasCode = true; !code.IsZero() {
-					sent.HasFailure = true
-					return
-				}
-			}
+		own := t.ownOutcome(s, version)
+		if own.HasFailure {
+			sent.HasFailure = true
+			return
 		}
 
-		sent.HasSuccess = sent.HasSuccess || hasCode
+		sent.HasSuccess = sent.HasSuccess || own.HasSuccess
 		for i := range t.fields {
 			if f := &t.fields[i]; f.versions.Contains(version) {
 				f.addSent(sent, s.FieldByIndex(f.Index), version)
 			}
 		}
 	})
+}
+
+// ownOutcome returns what the version shows in the codes of the struct s itself.
+func (t *Tree) ownOutcome(s reflect.Value, version int16) (own Outcome) {
+	for i := range t.fields {
+		f := &t.fields[i]
+		if code := s.FieldByIndex(f.Index); code.Kind() == reflect.Int16 && f.versions.Contains(version) {
+			if !code.IsZero() {
+				return Outcome{HasFailure: true}
+			}
+			own.HasSuccess = true
+		}
+	}
+	return own
 }
 
 // EachEmptyMessage calls visit for each empty message of a failure in v that the version allows to be null.

@@ -80,7 +80,7 @@ func (d *Draft) exposeFailures() (kwire.Message, error) {
 
 // omittedFailure returns the response to a request whose handler has set a code that the version lacks.
 // If that code is for an item of a private API, other items may have succeeded. So the response keeps
-// their results if it has a code at the top level, and must not make the client send the request again.
+// their results, and needs a top-level code that does not make the client send the request again.
 func (d *Draft) omittedFailure(resp kwire.Message, code kerror.Code) (kwire.Message, error) {
 	isForItem := d.rules.codes.TopLevelCode(resp) == kerror.None
 	if d.rules.key != apis.PrivateKey || !isForItem {
@@ -93,10 +93,10 @@ func (d *Draft) omittedFailure(resp kwire.Message, code kerror.Code) (kwire.Mess
 
 	failed := byname.ShallowCopy(resp)
 	kreflect.SetErrorCode(failed, code)
-	if d.rules.codes.SentIn(failed, d.version).HasFailure {
-		return failed, nil
+	if d.rules.codes.OmittedCode(failed, d.version) != kerror.None {
+		return nil, noPlaceFor(code)
 	}
-	return FailedRequest(resp, d.req, d.version, code)
+	return failed, nil
 }
 
 // FailedRequest returns the response to a request that has failed as a whole. It has the type of filled.
@@ -107,10 +107,14 @@ func FailedRequest(filled, req kwire.Message, version int16, code kerror.Code) (
 
 	resp := legacy.WithFailedPartitions(ErrorResponse(filled, req, version, code), req, version)
 	if !errcodes.TreeOf(resp).SentIn(resp, version).HasFailure {
-		return nil, fmt.Errorf("closing the connection, because the response has no place for %v "+
-			"(in an API of your own, add an ErrorCode to the response)", code)
+		return nil, noPlaceFor(code)
 	}
 	return resp, nil
+}
+
+func noPlaceFor(code kerror.Code) error {
+	return fmt.Errorf("closing the connection, because the response has no place for %v "+
+		"(in an API of your own, add an ErrorCode to the response)", code)
 }
 
 // failedItems returns a response with the code only in its items, or nil if the code belongs at the top level.
