@@ -93,10 +93,10 @@ func pairMessages(from, to []*model.Message) []messagePair {
 	}
 
 	for _, m := range added {
-		// A message with the same type and key was renamed.
+		// A message with the same type and key was renamed, unless the old one only reserves its key.
 		old := take(func(o *model.Message) bool {
 			sameKey := m.HasAPIKey && o.HasAPIKey && o.APIKey == m.APIKey
-			return sameKey && o.Type == m.Type
+			return sameKey && o.Type == m.Type && !o.Valid.Empty()
 		})
 		pairs = append(pairs, messagePair{old, m})
 	}
