@@ -43,7 +43,7 @@ func foldAPIs(diffs []Difference) []Difference {
 	var folded []Difference
 	for _, d := range diffs {
 		i := slices.IndexFunc(folded, func(o Difference) bool {
-			isPartner := o.API == d.API && o.Message != d.Message
+			isPartner := o.Message == d.API+"Request" && d.Message == o.API+"Response"
 			bothRemoved := o.Kind == d.Kind && o.RemovesMessage() && d.RemovesMessage()
 			return isPartner && bothRemoved
 		})
