@@ -43,7 +43,7 @@ func newGatedReader(t *testing.T, page string) *reader {
 	if testing.Short() {
 		t.Skip("runs the go command")
 	}
-	for _, tool := range []string{"sh", "git", "jq"} {
+	for _, tool := range []string{"sh", "git"} {
 		skipWithout(t, tool)
 	}
 	t.Parallel()
@@ -81,7 +81,7 @@ func TestCheckWorkflow(t *testing.T) {
 	}
 }
 
-// removals makes a module with three APIs, and branches that drop a version. Most have another change too.
+// removals makes a module with two APIs, and branches that drop a version. Most have another change too.
 const removals = `
 	api() { # NAME KEY
 		for type in request:Request response:Response; do
@@ -91,54 +91,43 @@ const removals = `
 		edit $1Request 's/"apiKey"/"listeners": ["broker"], &/'
 	}
 	edit() { for file in schemas/$1*; do sed "$2" $file >../edited && cat ../edited >$file; done; }
-	commit() { go tool kgen -update ./... && git add -A && git commit -q --allow-empty --cleanup=verbatim -m "${1:-change}"; }
+	commit() { go tool kgen -update ./... && git add -A && git commit -qm change; }
+	list() { echo "$1" >>schemas/removed.txt; }
 	branch() { git checkout -q -b "$@"; }
 	tag=', {"name": "TraceId", "type": "int64", "versions": "0+", "taggedVersions": "0+", "tag": 0}'
 	unstable='s/"apiKey"/"latestVersionUnstable": true, &/'
 
 	mkdir schemas && api Ping 9001 && api Pong 9002
 	edit PingRequest "s/]}$/$tag]}/"
-	api Peek 9003 && edit Peek 's/"0-1"/"0-2"/' && edit PeekRequest "$unstable"
 	go tool kgen init wire -schemas schemas,embedded:headers
-	git init -q -b main && commit "Drops: Ping from 0-1 to 1" # approves nothing on a later branch
+	git init -q -b main && commit
 
 	branch unapproved main && edit Ping 's/"0-1"/"1"/' && commit
-	branch approved && approve
-	branch squashed unapproved && commit "$(printf 'Tidy up\r\n\r\nDrops: Ping from 0-1 to 1 \r\n\r\nMore text.')"
-	branch listed unapproved && commit "$(printf 'Tidy up\n\n* Drops: Ping from 0-1 to 1 (#12)')"
-	branch quoted unapproved && commit "The job says: not approved: Drops: Ping from 0-1 to 1"
-	branch longer_line unapproved && commit "Drops: Ping from 0-1 to 1-2"
+	branch approved && cp ../example.txt schemas/removed.txt && commit
 
 	branch retyped approved && edit Ping s/int32/int64/ && commit
-	branch more_versions approved && edit Ping 's/"1"/"2"/' && commit
 	branch other_api approved && edit Pong 's/"0-1"/"1"/' && commit
-	branch both_approved && commit "Drops: Pong from 0-1 to 1"
-	branch deleted approved && rm schemas/Pong* && commit "Drops: Pong from 0-1 to none"
+	branch deleted approved && rm schemas/Pong* && list "Pong 0-1" && commit
 	branch untagged approved && edit Ping "s/$tag//" && commit
 	branch unstable approved && edit PingRequest "$unstable" && commit
-	branch left_unstable main && edit Peek 's/"0-2"/"1"/' && commit "Drops: Peek from 0-2 to 1"
+	branch reverted main && edit Ping 's/"0-1"/"0"/' && list "Ping 1" && commit
 	git checkout -q main`
 
-func TestWorkflowApprovesOnlyTheNamedRemoval(t *testing.T) {
+func TestWorkflowApprovesOnlyTheListedRemoval(t *testing.T) {
 	r := newGatedReader(t, "ci.md")
-	r.run("approve() {\n" + blockWith(t, "ci.md", `-m "Drops:`) + "}\n" + removals)
+	r.check(os.WriteFile(filepath.Join(r.module, "../example.txt"), []byte(blockWith(t, "ci.md", "Ping 0")), 0o666))
+	r.run(removals)
 
 	const passes, fails = "the job passes", "the job fails with 1"
 	for branch, want := range map[string][]string{
-		"unapproved":    {"version 0 removed", "not approved: Drops: Ping from 0-1 to 1", fails},
-		"approved":      {"version 0 removed", passes},
-		"squashed":      {"version 0 removed", passes},
-		"listed":        {"version 0 removed", passes},
-		"quoted":        {"version 0 removed", fails},
-		"longer_line":   {"version 0 removed", fails},
-		"retyped":       {"Count: type int64, was int32", "make the change in a new version", fails},
-		"more_versions": {"versions 0-1 removed", fails},
-		"other_api":     {"Ping 0, Pong 0", fails},
-		"both_approved": {"Ping 0, Pong 0", passes},
-		"deleted":       {"PongRequest and PongResponse: removed", fails},
-		"untagged":      {"Removed tags", fails},
-		"unstable":      {"no longer stable", fails},
-		"left_unstable": {"no longer stable", fails},
+		"unapproved": {"version 0 removed", "schemas/removed.txt:\nPing 0\n", fails},
+		"approved":   {"version 0 removed", passes},
+		"retyped":    {"Count: type int64, was int32", "make the change in a new version", fails},
+		"other_api":  {"schemas/removed.txt:\nPong 0\n", fails},
+		"deleted":    {"set their validVersions to none", fails},
+		"untagged":   {"Removed tags", fails},
+		"unstable":   {"no longer stable", fails},
+		"reverted":   {"keep the highest version", fails},
 	} {
 		contains(t, "the log of "+branch, r.runGateInClone(branch), want...)
 	}

@@ -113,9 +113,9 @@ func checkWarningsOfRecipes(t *testing.T, r *reader) {
 	}
 }
 
-// followRecipe makes the edits that the sections show, regenerates, and commits, with the page's command if it has one.
+// followRecipe makes the edits that the sections show, regenerates, runs their commands, and commits.
 func (r *reader) followRecipe(page string, headings []string) {
-	commit := "git commit -am change"
+	commands := ""
 	for _, heading := range headings {
 		_, section, _ := strings.Cut(page, "\n### "+heading+"\n")
 		section, _, _ = strings.Cut(section, "\n##")
@@ -126,13 +126,13 @@ func (r *reader) followRecipe(page string, headings []string) {
 
 		for _, b := range blocks {
 			if b.language == "sh" {
-				commit = b.text
+				commands += b.text
 			} else {
 				r.applyToEach(b.text)
 			}
 		}
 	}
-	r.run("go generate ./...\n" + commit)
+	r.run("go generate ./...\n" + commands + "\ngit add -A && git commit -m change")
 }
 
 // applyToEach applies a diff block to each file that matches the pattern in its first line.
