@@ -138,12 +138,13 @@ func (r *Removals) untruths(set *model.Set) []string {
 	var objections []string
 	for _, line := range r.lines {
 		if len(messages[line.name]) == 0 {
-			objections = append(objections, fmt.Sprintf("%s: the schemas have no API or stored message %q", line.position, line.name))
+			objections = append(objections, fmt.Sprintf("%s: the schemas have no API or stored message %q; "+
+				"correct the name, or delete the line if its schemas are gone for good", line.position, line.name))
 		}
 		for _, m := range messages[line.name] {
 			if valid := m.Valid.Intersect(line.versions); !valid.Empty() {
-				objections = append(objections, fmt.Sprintf("%s: %s has %s, so take that off the list; "+
-					"if you are restoring a version, also compare with a commit that had it", line.position, m.Name, valid.Phrase()))
+				objections = append(objections, fmt.Sprintf("%s: %s has %s, which old peers or stored data may have with other bytes; "+
+					"start at a later version, or take that off the list after comparing with a commit that had it", line.position, m.Name, valid.Phrase()))
 				break
 			}
 		}

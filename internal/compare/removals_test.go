@@ -59,9 +59,11 @@ func TestObjections(t *testing.T) {
 
 		{"all_missing_lines", "Ping 1 0-2, Watch 2 0-1, Lease data 0-1", "Ping 1 2, Watch 2 none, Lease data 1", "Ping 0", "list:\nLease 0\nPing 1\nWatch 0-1"},
 		{"API_and_stored_message", "Job 1 0-1, Job data 0", "Job 1 none, Job data none", "Job 0-1", "list:\nJobRequest 0-1"},
-		{"former_name", "Ping 1 1", "Echo 1 1", "Ping 0", `list:1: the schemas have no API or stored message "Ping"`},
+		{"former_name", "Ping 1 1", "Echo 1 1", "Ping 0", `list:1: the schemas have no API or stored message "Ping"; correct the name`},
 		{"in_advance", "Ping 1 0-2", "Ping 1 1-2", "Ping 0+", "list:1: PingRequest has versions 1-2"},
 		{"restored", "Ping 1 none", "Ping 1 0", "Ping 0", "list:1: PingRequest has version 0"},
+		{"remedy_for_restored", "Ping 1 none", "Ping 1 0", "Ping 0", "start at a later version"},
+		{"restored_at_later_version", "Ping 1 none", "Ping 1 1", "Ping 0", ""},
 
 		{"highest", "Ping 1 0-2", "Ping 1 0-1", "Ping 2", "keep the highest version"},
 		{"both_ends", "Ping 1 0-2", "Ping 1 1", "Ping 0\nPing 2", "keep the highest version"},
