@@ -65,7 +65,7 @@ func (m *machine) downloaded() (own, others float64) {
 		switch {
 		case err != nil:
 			return err
-		case strings.HasPrefix(path, gomod.KgenModule+"/"):
+		case strings.HasSuffix(path, "/"+testVersion+".zip"): // the cache escapes capital letters in a module's path
 			own += float64(info.Size())
 		default:
 			others += float64(info.Size())
