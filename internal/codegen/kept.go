@@ -88,8 +88,8 @@ func packageOf(f output.File) string {
 	return parsed.Name.Name
 }
 
-// oldestGeneration is the number of the oldest constant, such as Generation6, that package codec has.
-const oldestGeneration = 6
+// oldestGeneration is the number of the oldest constant, such as Generation9, that package codec has.
+const oldestGeneration = 9
 
 // generationLine matches the line with which a registry refers to such a constant.
 var generationLine = regexp.MustCompile(`(?m)^const _ = codec\.Generation(\d+)`)
