@@ -5,6 +5,11 @@
   const get = (id) => document.getElementById(id);
   const hint = get("pasted").placeholder;
   let file = null;
+  let isReady = false;
+
+  /** @typedef {{pasted: string, message: string, version: string, parts: string}} Form the values of the fields, by ID */
+  /** @type {Form} */
+  const blank = { pasted: "", message: "", version: "", parts: "2" };
 
   const fill = (element, html) => {
     element.innerHTML = html;
@@ -22,6 +27,31 @@
     fill(get("answer"), answer.html);
     get("share").hidden = !answer.link;
     get("link").href = answer.link || "#";
+    get("no-link").hidden = Boolean(answer.link) || !answer.html;
+  };
+
+  // An entry of the tab's history is either a link or has the form as its state. Unlike the address, that state
+  // is not shared or listed among the visited pages. Unlike the web storage, other pages of the host cannot read it.
+  let pendingSave = 0;
+  /**
+   * Saves the form for a reload, Back and Forward, unless the address is a link to it.
+   * @returns {void}
+   */
+  const save = () => {
+    if (location.hash) return;
+    try {
+      history.replaceState(Object.fromEntries(Object.keys(blank).map((id) => [id, get(id).value])), "");
+    } catch {
+      history.replaceState(null, ""); // the text exceeds the browser's limit, and an earlier one must not return
+    }
+  };
+  /**
+   * Saves the form when the typing pauses. Browsers refuse to change the history as often as a key repeats.
+   * @returns {void}
+   */
+  const saveSoon = () => {
+    clearTimeout(pendingSave);
+    pendingSave = setTimeout(save, 200);
   };
   /**
    * Removes a link from the address, so that nobody reloads or shares the bytes of an earlier message. Back returns to it.
@@ -43,6 +73,7 @@
   };
   const decode = () => {
     if (explain() !== location.hash) leaveLink();
+    save();
   };
   // forget clears the chosen file when other bytes are entered. The same file can
   // then be chosen again.
@@ -58,17 +89,54 @@
     get("pasted").placeholder = chosen.name;
     decode();
   };
-  const follow = () => {
-    if (location.hash.length < 2) return;
-    const question = kgenQuestion(location.hash);
-    if (question.problem) return show({ html: "", link: "", problem: question.problem });
+  /**
+   * Replaces everything in the form, including a file.
+   * @param {Form} form
+   * @returns {void}
+   */
+  const enter = (form) => {
     forget();
-    get("pasted").value = question.data;
-    get("message").value = question.message;
-    get("version").value = question.version < 0 ? "" : question.version;
-    get("parts").value = question.parts || (question.message ? 0 : 2);
-    explain();
+    for (const id of Object.keys(blank)) get(id).value = form[id];
   };
+  /**
+   * Shows the answer to the link in the address, and goes to it. On a phone, the form fills the screen.
+   * @returns {void}
+   */
+  const follow = () => {
+    const isShown = !get("share").hidden && get("link").hash === location.hash; // as after "Link to this"
+    const question = kgenQuestion(location.hash);
+    if (question.problem) {
+      show({ html: "", link: "", problem: question.problem });
+    } else {
+      enter({
+        pasted: question.data,
+        message: question.message,
+        version: question.version < 0 ? "" : String(question.version),
+        parts: String(question.parts || (question.message ? 0 : 2)),
+      });
+      explain();
+    }
+
+    if (isShown) return;
+    get("result").scrollIntoView();
+    get("result").focus({ preventScroll: true });
+  };
+  /**
+   * Returns to the current entry of the history.
+   * @returns {void}
+   */
+  const restore = () => {
+    clearTimeout(pendingSave); // it was for the entry that the user has left
+    enter(history.state ?? blank);
+    if (!isReady) return;
+
+    if (location.hash) follow();
+    else if (get("pasted").value.trim()) explain();
+    else show({ html: "", link: "", problem: "" });
+  };
+  addEventListener("popstate", restore);
+  get("question").addEventListener("input", saveSoon);
+  if (history.state) restore();
 
   // example is a DeleteRecords request: the records of partition 0 of the topic
   // orders, up to offset 42.
@@ -77,7 +145,7 @@
   // Other bytes outdate the link at once, even if they are never decoded.
   for (const [id, event] of [["pasted", "input"], ["file", "change"]]) {
     get(id).addEventListener(event, () => {
-      get("share").hidden = true;
+      get("share").hidden = get("no-link").hidden = true;
       leaveLink();
     });
   }
@@ -96,13 +164,11 @@
   });
 
   const ready = (messages) => {
+    isReady = true;
     get("loading").hidden = true;
     get("example").disabled = false;
     get("example").addEventListener("click", () => {
-      forget();
-      get("pasted").value = example;
-      get("message").value = get("version").value = "";
-      get("parts").value = 2;
+      enter({ ...blank, pasted: example });
       decode();
     });
     get("messages").append(...messages.map((name) => new Option(name)));
@@ -112,13 +178,12 @@
     get("pasted").addEventListener("keydown", (e) => { if (e.key === "Enter" && (e.ctrlKey || e.metaKey)) decode(); });
     get("file").addEventListener("change", (e) => take(e.target.files[0]));
     get("answer").addEventListener("toggle", (e) => toggled(e.target), { capture: true }); // it does not bubble
-    addEventListener("hashchange", follow);
 
     // What was entered while the program was loading is more recent than the link that opened the page.
     const waiting = get("file").files[0];
     if (waiting) take(waiting);
     else if (get("pasted").value.trim()) decode();
-    else follow();
+    else if (location.hash) follow();
   };
   // The program is in a script, because pages opened from a disk can load only
   // scripts.

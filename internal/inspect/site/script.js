@@ -3,6 +3,18 @@
 // by keyboard, and searches the index. All content can be read without it.
 document.documentElement.classList.add("scripted");
 
+// A key that moves the focus can scroll another line under a resting pointer. The browser reports that
+// like a move, so the focus keeps the mark until the pointer's position changes or the wheel turns.
+let focusHasMark = false;
+let pointerPosition = "";
+for (const event of ["mouseout", "mouseover", "mousemove", "wheel"]) {
+  addEventListener(event, (e) => {
+    const position = `${e.clientX},${e.clientY}`;
+    if (position !== pointerPosition || event === "wheel") focusHasMark = false;
+    pointerPosition = position;
+  }, { capture: true, passive: true });
+}
+
 /**
  * Links the bytes of an example to the lines of its tree.
  * @param {HTMLElement} example
@@ -16,6 +28,7 @@ const prepare = (example) => {
   // mark highlights a line and its bytes. Lines within compressed records have
   // no bytes of their own.
   const mark = (line) => {
+    if (line === marked[0]) return;
     for (const element of marked) element.classList.remove("on");
     marked = [];
     status.textContent = "";
@@ -41,13 +54,23 @@ const prepare = (example) => {
     const byte = target.closest(".bytes b");
     return byte ? lines[Number(byte.dataset.n)] : target.closest(".tree li");
   };
-  for (const event of ["mouseover", "focusin"]) {
-    example.addEventListener(event, (e) => {
-      mark(lineOf(e.target));
-      if (e.target.closest(".tree")) reveal(); // a byte must stay under the pointer
-    });
+  /**
+   * Marks the line or the byte that an element belongs to.
+   * @param {Element} target
+   * @returns {void}
+   */
+  const select = (target) => {
+    mark(lineOf(target));
+    if (target.closest(".tree")) reveal(); // a byte must stay under the pointer
+  };
+  for (const event of ["mouseover", "mousemove"]) {
+    example.addEventListener(event, (e) => { if (!focusHasMark) select(e.target); });
   }
-  example.addEventListener("mouseleave", () => mark(null));
+  example.addEventListener("mouseleave", () => { if (!focusHasMark) mark(null); });
+  example.addEventListener("focusin", (e) => {
+    focusHasMark = true;
+    select(e.target);
+  });
   example.addEventListener("focusout", () => mark(null));
 
   // Tab moves to the bytes or to the tree, and the arrow keys within them.
