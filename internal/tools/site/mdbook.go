@@ -47,6 +47,17 @@ table { margin-inline: 0; }
 /* With the default font size and padding, the table of harmful defaults is too wide for a small laptop. */
 table { font-size: 0.9em; }
 table td, table thead th { padding: 3px 4px; }
+
+/* mdBook's own colors for these have a contrast below 4.5 to 1. Without JavaScript, a dark system gets Coal's. */
+.rust { --links: #124d87; }
+.ayu, .coal, .navy { --links: #7db8f5; }
+.coal, .navy { --sidebar-active: #7db8f5; }
+@media (prefers-color-scheme: dark) {
+  html:not(.js) { --links: #7db8f5; --sidebar-active: #7db8f5; }
+}
+:is(.coal, .navy) .hljs-addition { color: #b5d46a; }
+:is(.coal, .navy) .hljs-deletion { color: #ff8a80; }
+:is(.light, .rust) .hljs-addition { color: #1a6b2e; }
 `
 
 // marker is the file by which a later run recognizes the site. mdBook copies it from the book.

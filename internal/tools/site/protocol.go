@@ -6,6 +6,7 @@ package main
 //	DeleteRecords.html   →   the chapter protocol/DeleteRecords.md   →   protocol/DeleteRecords.html
 
 import (
+	_ "embed"
 	"fmt"
 	"maps"
 	"os"
@@ -22,10 +23,13 @@ const protocolDir = "protocol"
 const homeLinks = "[The byte layout of every message](" + protocolDir + "/index.md) · " +
 	"[A decoder for your own bytes](" + protocolDir + "/decoder.md)\n"
 
+//go:embed theme.js
+var themeScript string
+
 // A protocol has the files that kgen-inspect docs writes, by name.
 type protocol map[string]string
 
-// generateProtocol runs kgen-inspect docs, and links each of its pages to the manual.
+// generateProtocol runs kgen-inspect docs, and gives each of its pages the manual's theme and a link to the manual.
 func generateProtocol() (protocol, error) {
 	dir, err := os.MkdirTemp("", "kgen-protocol")
 	if err != nil {
@@ -51,7 +55,17 @@ func generateProtocol() (protocol, error) {
 		}
 		files[entry.Name()] = string(content)
 	}
+
+	files.followTheme()
 	return files, files.linkToManual()
+}
+
+// followTheme adds the script for the manual's theme to each page. It is not deferred, so that other colors never flash.
+func (p protocol) followTheme() {
+	p["theme.js"] = themeScript
+	for _, name := range p.pages() {
+		p[name+".html"] = strings.Replace(p[name+".html"], "</head>", `<script src="theme.js"></script>`+"\n</head>", 1)
+	}
 }
 
 // linkToManual starts the navigation of each page with a link to the home page.

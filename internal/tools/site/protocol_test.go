@@ -43,6 +43,18 @@ func TestProtocolLinksToManual(t *testing.T) {
 	}
 }
 
+func TestEachPageOfProtocolLoadsTheme(t *testing.T) {
+	got := protocol{"decoder.html": "</head>", "Ping.html": "</head>", "script.js": "</head>"}
+
+	got.followTheme()
+
+	const page = `<script src="theme.js"></script>` + "\n</head>"
+	want := protocol{"decoder.html": page, "Ping.html": page, "script.js": "</head>", "theme.js": themeScript}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("the files differ (-want +got):\n%s", diff)
+	}
+}
+
 func TestPageWithoutHeaderIsAnError(t *testing.T) {
 	err := protocol{"Ping.html": "<h1>"}.linkToManual()
 
