@@ -37,7 +37,8 @@ const branches = `
 	git checkout -q main
 	schema 0-3 int32 && regenerate`
 
-// newGatedReader returns a reader in an empty module. Beside the module, gate.sh has the steps of the workflow.
+// newGatedReader returns a reader in an empty module. Beside the module, gate.sh has the steps of the workflow,
+// and compare.sh has only the last.
 func newGatedReader(t *testing.T, page string) *reader {
 	t.Helper()
 	if testing.Short() {
@@ -52,6 +53,7 @@ func newGatedReader(t *testing.T, page string) *reader {
 	r.prepare("")
 	_, steps := parseWorkflow(checkWorkflow(t))
 	r.check(os.WriteFile(filepath.Join(r.module, "../gate.sh"), []byte(strings.Join(steps, "\n")), 0o666))
+	r.check(os.WriteFile(filepath.Join(r.module, "../compare.sh"), []byte(steps[len(steps)-1]), 0o666))
 	return r
 }
 
@@ -115,12 +117,12 @@ const removals = `
 
 func TestWorkflowApprovesOnlyTheListedRemoval(t *testing.T) {
 	r := newGatedReader(t, "ci.md")
-	r.check(os.WriteFile(filepath.Join(r.module, "../example.txt"), []byte(blockWith(t, "ci.md", "Ping 0")), 0o666))
+	r.check(os.WriteFile(filepath.Join(r.module, "../example.txt"), []byte(blockWith(t, "ci.md", "Ping 0  #")), 0o666))
 	r.run(removals)
 
 	const passes, fails = "the job passes", "the job fails with 1"
 	for branch, want := range map[string][]string{
-		"unapproved": {"version 0 removed", "schemas/removed.txt:\nPing 0\n", fails},
+		"unapproved": {"version 0 removed", blockWith(t, "ci.md", "add these lines") + fails},
 		"approved":   {"version 0 removed", passes},
 		"retyped":    {"Count: type int64, was int32", "make the change in a new version", fails},
 		"other_api":  {"schemas/removed.txt:\nPong 0\n", fails},
@@ -132,11 +134,52 @@ func TestWorkflowApprovesOnlyTheListedRemoval(t *testing.T) {
 		contains(t, "the log of "+branch, r.runGateInClone(branch), want...)
 	}
 
-	// The workflow runs again after the merge.
-	r.run(`git merge -q approved && BEFORE=$(git rev-parse HEAD~2) GITHUB_BASE_REF=main GITHUB_REF=refs/heads/main
-		export BEFORE GITHUB_BASE_REF GITHUB_REF
-		rm -rf ../clone && git clone -q . ../clone && (cd ../clone && sh -e ../gate.sh)`)
-	contains(t, "the log of main", r.stdout, "version 0 removed")
+	// The command to run before a push prints the same lines.
+	r.run("git checkout -q unapproved\n(" + blockWith(t, "ci.md", "main:./schemas") + ") && exit 1\ngit checkout -q main")
+	contains(t, "the error output", r.stderr, blockWith(t, "ci.md", "add these lines"))
+
+	// The workflow runs again on main, which has moved on.
+	r.run("git commit -q --allow-empty -m other && git tag before")
+	const squash = "git merge -q --squash origin/approved && git commit -qm 'Only the title'"
+	for _, push := range []struct {
+		name, script string
+		want         []string
+	}{
+		{"a merge commit", "git merge -q --no-ff --no-edit origin/approved", []string{"version 0 removed", passes}},
+		{"a squash", squash, []string{"version 0 removed", passes}},
+		{"a rebase", "git reset -q --hard origin/approved && git rebase -q --no-keep-empty before", []string{"version 0 removed", passes}},
+		{"an unapproved removal", "git merge -q --no-edit origin/unapproved", []string{"removed.txt:\nPing 0\n", fails}},
+		{"a revert", squash + " && git tag -f before && git revert --no-edit HEAD", []string{"Ping 0", passes}},
+		{"a return", squash + " && git tag -f before && git checkout HEAD~ schemas/Ping*", []string{"removed.txt:1: Ping has version 0", fails}},
+	} {
+		contains(t, "the log of "+push.name, r.compareOnMain(push.script), push.want...)
+	}
+}
+
+// compareOnMain changes a clone of main with a script. It then runs the last step of the workflow
+// as for a push that has moved main from the tag "before", and returns its log.
+func (r *reader) compareOnMain(script string) string {
+	r.run(`rm -rf ../clone && git clone -q -b main . ../clone
+		(cd ../clone && ` + script + `) >&2
+		export BEFORE="$(git -C ../clone rev-parse before)" GITHUB_BASE_REF= GITHUB_REF=refs/heads/main
+		(cd ../clone && sh -e ../compare.sh 2>&1) && echo "the job passes" || echo "the job fails with $?"`)
+	return r.stdout
+}
+
+// Other CI systems and small images lack the tools of GitHub's runners.
+func TestWorkflowRunsOnlyGoAndGit(t *testing.T) {
+	skipWithout(t, "sh")
+	_, steps := parseWorkflow(checkWorkflow(t))
+
+	for _, status := range []string{"0", "1"} {
+		stubs := "PATH=/nonexistent; git() { :; }; go() { echo \"$3\"; [ $3 != compare ] || return " + status + "; }\n"
+
+		out, err := exec.Command("sh", "-ec", stubs+strings.Join(steps, "\n")).CombinedOutput()
+
+		if string(out) != "-check\nvet\nlint\ncompare\n" || (err == nil) != (status == "0") {
+			t.Errorf("if compare exits with %s: got %v and %q, want the same status, and only the four commands of kgen", status, err, out)
+		}
+	}
 }
 
 func TestCheckOfAScriptStopsTheJob(t *testing.T) {
