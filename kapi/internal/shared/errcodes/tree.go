@@ -125,34 +125,37 @@ func (t *Tree) TopLevelCode(resp kwire.Message) kerror.Code {
 	return kerror.None
 }
 
-// OmittedCode returns a code that a handler has set in resp, if the version shows resp or one of its results as a success.
+// OmittedCode returns a code that a handler has set in resp, if the version shows a success in its place.
+// A code in a list that the version lacks does not count if another failure is visible beside it, because
+// a handler fills in both an old list and the one that has replaced it.
 func (t *Tree) OmittedCode(resp kwire.Message, version int16) kerror.Code {
-	if t.complete.Contains(version) {
+	if t.complete.Contains(version) || t.firstSet(byname.Body(resp)) == kerror.None {
 		return kerror.None
 	}
-	if code := t.firstSet(byname.Body(resp)); code == kerror.None || !t.SentIn(resp, version).HasFailure {
-		return code
-	}
-	return t.omittedInside(byname.Body(resp), version)
+	return t.omittedIn(byname.Body(resp), version, t.SentIn(resp, version))
 }
 
-// omittedInside is like OmittedCode for the results inside the struct s, unless s has failed as a whole.
-func (t *Tree) omittedInside(s reflect.Value, version int16) (code kerror.Code) {
-	if t.ownOutcome(s, version).HasFailure {
-		return kerror.None
+// omittedIn is like OmittedCode for the struct s, in which the client sees the outcome sent.
+func (t *Tree) omittedIn(s reflect.Value, version int16, sent Outcome) (code kerror.Code) {
+	if !sent.HasFailure {
+		return t.firstSet(s)
 	}
-	for _, nested := range t.Nested {
-		if !nested.versions.Contains(version) {
-			continue
+	if t.ownOutcome(s, version).HasFailure {
+		return kerror.None // that covers all of s
+	}
+
+	for i := 0; i < len(t.fields) && code == kerror.None; i++ {
+		f := &t.fields[i]
+		switch v := s.FieldByIndex(f.Index); {
+		case v.Kind() == reflect.Int16 && sent.HasSuccess:
+			code = f.firstSet(v)
+		case f.versions.Contains(version):
+			eachStruct(v, func(result reflect.Value) {
+				var sent Outcome
+				f.addSent(&sent, result, version)
+				code = cmp.Or(code, f.omittedIn(result, version, sent))
+			})
 		}
-		eachStruct(s.FieldByIndex(nested.Index), func(result reflect.Value) {
-			var sent Outcome
-			if nested.addSent(&sent, result, version); sent.HasFailure {
-				code = cmp.Or(code, nested.omittedInside(result, version))
-			} else {
-				code = cmp.Or(code, nested.firstSet(result))
-			}
-		})
 	}
 	return code
 }

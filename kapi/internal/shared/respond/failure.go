@@ -114,7 +114,7 @@ func FailedRequest(filled, req kwire.Message, version int16, code kerror.Code) (
 
 func noPlaceFor(code kerror.Code) error {
 	return fmt.Errorf("closing the connection, because the response has no place for %v "+
-		"(in an API of your own, add an ErrorCode to the response)", code)
+		"(in an API of your own, add an ErrorCode to the response, in a new version)", code)
 }
 
 // failedItems returns a response with the code only in its items, or nil if the code belongs at the top level.

@@ -24,6 +24,7 @@ func TestFailuresInEveryShape(t *testing.T) {
 	testShape(t, &shapes.TaggedRequest{Jobs: jobs}, jobs)
 	testShape(t, &shapes.StagedRequest{Jobs: jobs}, jobs)
 	testShape(t, &shapes.TwinRequest{Jobs: jobs}, jobs)
+	testShape(t, &shapes.LayeredRequest{Jobs: jobs}, jobs)
 }
 
 func testShape[Req kapi.Request[Resp], Resp kwire.Message](t *testing.T, req Req, jobs []string) {
