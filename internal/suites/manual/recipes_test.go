@@ -71,6 +71,7 @@ func TestRecipes(t *testing.T) {
 		{"widen", "main", []string{addVersion, "Widen a field"}},
 		{"nullable", "main", []string{addVersion, "Make a field nullable"}},
 		{"drop_version", "retire", []string{"Drop a version"}},
+		{"undo", "add", []string{"Undo a version"}},
 		{"drop_api", "main", []string{"Drop an API"}},
 	} {
 		r.run("git checkout -qb " + recipe.branch + " " + recipe.base + " && git update-ref refs/remotes/origin/main " + recipe.base)
@@ -86,27 +87,68 @@ func TestRecipes(t *testing.T) {
 	}
 
 	checkWarningsOfRecipes(t, r)
+	checkWideningWithADefault(t, r)
+	checkNullInAResponse(t, r)
+}
+
+// An edit is a command of sed, and the file that it changes.
+type edit struct{ file, command string }
+
+const (
+	watchRequest  = "schemas/WatchRequest.json"
+	watchResponse = "schemas/WatchResponse.json"
+	watchProgram  = "watcher/main.go"
+)
+
+// buildVariant builds the program of a branch with some edits, under the given name.
+func (r *reader) buildVariant(name, branch string, edits ...edit) {
+	r.run("git checkout -qf " + branch)
+	for _, e := range edits {
+		r.run("sed '" + e.command + "' " + e.file + " >../edited\nif cmp -s ../edited " + e.file + "; then exit 1; fi\ncat ../edited >" + e.file)
+	}
+	r.run("go generate ./ping && go build -o ../" + name + ".exe ./watcher")
+}
+
+// checkWideningWithADefault adapts that recipe as the page says, to a field whose default is -1.
+func checkWideningWithADefault(t *testing.T, r *reader) {
+	withDefault := edit{watchResponse, `/WatchId/s/"type"/"default": "-1", &/`}
+	r.buildVariant("narrow", "main", withDefault)
+	r.buildVariant("wide", "widen", withDefault, edit{watchProgram, `s/WatchId == 0/WatchId == -1/`})
+
+	for _, pair := range [][2]string{{"wide", "wide"}, {"wide", "narrow"}, {"narrow", "wide"}} {
+		if diff := cmp.Diff(results, r.exchange(pair[0], pair[1])); diff != "" {
+			t.Errorf("with a default of -1, the %s server and the %s client (-want +got):\n%s", pair[0], pair[1], diff)
+		}
+	}
+}
+
+func checkNullInAResponse(t *testing.T, r *reader) {
+	r.buildVariant("null_results", "nullable",
+		edit{watchResponse, `s/"name": "Results",/& "nullableVersions": "1+",/`},
+		edit{watchProgram, `s/^\(.\)return nil$/\1resp.Results = nil; return nil/`})
+
+	if got := r.exchange("null_results", "main"); got != "" {
+		t.Errorf("for a null list, an old client printed %q, want no results and no error", got)
+	}
 }
 
 // checkWarningsOfRecipes makes the edits whose effects the page describes in prose.
 func checkWarningsOfRecipes(t *testing.T, r *reader) {
-	const request, program = "schemas/WatchRequest.json", "watcher/main.go"
 	for _, c := range []struct {
 		name, base, file, edit string
 		server, client, want   string
 	}{
-		{"new_value", "add", program, `s/req.Retries = 3/req.IntervalMs = 5/`, "main", "new_value", "v0: IntervalMs: field is not in this version"},
-		{"not_ignorable", "retire", request, `s/, "ignorable": true//`, "retire", "not_ignorable", "v1: Retries: field is not in this version"},
-		{"null", "nullable", program, `s/kwire.StringOf("web")/kwire.NullString{}/`, "main", "null", "v0: Label: null"},
-		{"too_large", "widen", program, `s/lastID.Add(1)/& << 32/`, "too_large", "main", "alpha 0 UNSUPPORTED_VERSION"},
+		{"new_value", "add", watchProgram, `s/req.Retries = 3/req.IntervalMs = 5/`, "main", "new_value", "v0: IntervalMs: field is not in this version"},
+		{"not_ignorable", "retire", watchRequest, `s/, "ignorable": true//`, "retire", "not_ignorable", "v1: Retries: field is not in this version"},
+		{"null", "nullable", watchProgram, `s/kwire.StringOf("web")/kwire.NullString{}/`, "main", "null", "v0: Label: null"},
+		{"too_large", "widen", watchProgram, `s/lastID.Add(1)/& << 32/`, "too_large", "main", "alpha 0 UNSUPPORTED_VERSION"},
 
 		// These programs have only version 1 in common, which is unstable in the server, and then in the client.
-		{"unstable", "retire", request, `s/"listeners"/"latestVersionUnstable": true, &/`, "unstable", "drop_version", "supports versions 0-0"},
+		{"unstable", "retire", watchRequest, `s/"listeners"/"latestVersionUnstable": true, &/`, "unstable", "drop_version", "supports versions 0-0"},
 		{"unstable", "", "", "", "drop_version", "unstable", "the request has versions 0:"},
 	} {
 		if c.edit != "" {
-			r.run("git checkout -qf " + c.base + " && sed '" + c.edit + "' " + c.file + " >../edited && cat ../edited >" + c.file +
-				"\ngo generate ./ping && go build -o ../" + c.name + ".exe ./watcher")
+			r.buildVariant(c.name, c.base, edit{c.file, c.edit})
 		}
 
 		contains(t, "the output of "+c.client+" against "+c.server, r.exchange(c.server, c.client), c.want)
