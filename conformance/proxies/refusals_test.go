@@ -25,7 +25,6 @@ import (
 // A difference has the form "API, request: field: Kafka's value, the gateway's". It must match the whole of a pattern.
 var acceptedDifferences = []struct{ pattern, reason string }{
 	{`.*ErrorMessage: ".*", null`, "clients have a text of their own for each code"},
-	{`Produce, .*\[refused-topic].*BaseOffset: -1, 0`, "clients report the code beside it"},
 	{
 		`(\w+Configs|Create\w+|Delete\w+|Describe\w+|ConsumerGroupDescribe|FindCoordinator), both \w+: ` + allowedItemFails,
 		"a user has put these names in one call, and gets an error for each",
@@ -37,12 +36,15 @@ var acceptedDifferences = []struct{ pattern, reason string }{
 	{`ConsumerGroupDescribe, allowed: .*ErrorCode: TOPIC_AUTHORIZATION_FAILED, NONE`, "Kafka hides the group, and the gateway only the topic"},
 	{`(ShareGroupHeartbeat, .*|DeleteTopics, topic ID): \S*ErrorCode: \w+, UNSUPPORTED_VERSION`, "Allow cannot judge an ID"},
 	{`Metadata, topic ID: \S+ErrorCode: TOPIC_AUTHORIZATION_FAILED, UNKNOWN_TOPIC_ID`, "either way, the client learns no name"},
-	{`OffsetFetch, (refused group|all refused): Topics\[\S+]\S+: absent, \S+`, "aiokafka reads only the partitions, and skips records on Kafka"},
+	{`OffsetFetch, (refused group|all refused): ` + partitionRepeatsCode, "aiokafka reads only the partitions, and skips records on Kafka"},
 }
 
 const (
 	onlyKafkaActs    = "changes the broker: yes, no"
 	allowedItemFails = `(\w+\[allowed-\w+]\S*ErrorCode: \w+, \w+_AUTHORIZATION_FAILED|` + onlyKafkaActs + `)`
+
+	partitionRepeatsCode = `Topics\[\S+]\S*\.(ErrorCode: absent, GROUP_AUTHORIZATION_FAILED|Committed\w+: absent, -1|` +
+		`(Name|PartitionIndex|Metadata): absent, \S+)`
 )
 
 // TestRefusalsAreKafkas sends each API that a gateway with Allow offers, in each version, to that gateway and to

@@ -24,12 +24,12 @@ var resultLists = map[kafka.Key]string{
 	kafka.KeyListOffsets:          "Topics",
 	kafka.KeyOffsetForLeaderEpoch: "Topics",
 	kafka.KeyOffsetCommit:         "Topics",
-	kafka.KeyOffsetFetch:          "Topics", // in each group, from version 8
+	kafka.KeyOffsetFetch:          "Topics", // from version 8, each group has such a list
 }
 
 func topicsFailAlone(key kafka.Key) bool { return key == kafka.KeyMetadata || resultLists[key] != "" }
 
-// failDeniedTopics adds a failure for each partition of a denied topic to the client's copy of a response.
+// failDeniedTopics returns the client's copy of a response with a failure for each partition of a denied topic. It may modify resp.
 func (c *Call) failDeniedTopics(resp kwire.Message) (kwire.Message, error) {
 	onlyDenied, err := names.Rename(c.req, c.req, c.Version, func(kind kreflect.Entity, name string) (renamed string, keep bool) {
 		return name, kind != kreflect.TopicName || !c.Scope.has(kind, name)
@@ -43,19 +43,30 @@ func (c *Call) failDeniedTopics(resp kwire.Message) (kwire.Message, error) {
 	resp, _ = legacy.OldForm(resp, c.Version)
 	failed := byname.NewLike(resp)
 	kreflect.Fail(failed, onlyDenied, c.Version, kerror.TopicAuthorizationFailed)
+	markOffsetsUnknown(failed, c.Key)
+
+	// Before version 8 of OffsetFetch, this adds them even if the broker has failed the group.
+	// aiokafka ignores the group's code, and would otherwise skip the records of all topics.
+	appendAll(byname.Field(resp, resultLists[c.Key]), byname.Field(failed, resultLists[c.Key]))
 	if c.Key == kafka.KeyOffsetFetch {
-		markOffsetsUnknown(failed)
 		addToGroups(resp, failed)
 	}
-	appendAll(byname.Field(resp, resultLists[c.Key]), byname.Field(failed, resultLists[c.Key]))
 	legacy.NewForm(resp, c.Version)
 	return resp, nil
 }
 
-// markOffsetsUnknown replaces the default, which would be a commit at offset 0.
-func markOffsetsUnknown(failed kwire.Message) {
-	for _, path := range []string{"Topics.Partitions", "Groups.Topics.Partitions"} {
-		byname.ForEach(byname.Body(failed), path, func(p reflect.Value) { byname.SetInt(p.FieldByName("CommittedOffset"), -1) })
+// markOffsetsUnknown sets -1, as Kafka does, where the default would look like a batch or a commit at offset 0.
+func markOffsetsUnknown(failed kwire.Message, key kafka.Key) {
+	mark := func(partitions, offset string) {
+		byname.ForEach(byname.Body(failed), partitions, func(p reflect.Value) { byname.SetInt(p.FieldByName(offset), -1) })
+	}
+
+	switch key {
+	case kafka.KeyProduce:
+		mark("Responses.PartitionResponses", "BaseOffset")
+	case kafka.KeyOffsetFetch:
+		mark("Topics.Partitions", "CommittedOffset")
+		mark("Groups.Topics.Partitions", "CommittedOffset")
 	}
 }
 
