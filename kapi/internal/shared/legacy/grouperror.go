@@ -17,6 +17,10 @@ import (
 //
 //	{ErrorCode: 14, Topics: [{Partitions: [{CommittedOffset: 0, ErrorCode: 0}]}]}
 //	{ErrorCode: 14, Topics: [{Partitions: [{CommittedOffset: -1, ErrorCode: 14}]}]}
+//
+// Unlike Kafka, a server does the same in versions 2 to 7, which do have the field. aiokafka ignores it, takes a
+// missing partition for one without a commit, and skips that partition's records. OldForm must not apply this
+// rule, because it also converts the responses that a gateway only forwards.
 
 // groupErrorFrom is the first version of OffsetFetch with an error code for the group.
 const groupErrorFrom = 2
@@ -35,7 +39,8 @@ func GroupErrorWithoutField(m kwire.Message, version int16) kerror.Code {
 	return GroupError(m, version)
 }
 
-// GroupError is like GroupErrorWithoutField for all versions with a single group.
+// GroupError returns the error of the group in m, if m is an OffsetFetchResponse in either
+// form and the version has a single group. Otherwise it returns None.
 func GroupError(m kwire.Message, version int16) kerror.Code {
 	if version >= legacyOffsetFetch.before || !apis.BelongsTo(m, kafka.KeyOffsetFetch) {
 		return kerror.None
@@ -64,17 +69,30 @@ func GroupErrorCarriers(m kwire.Message, version int16) (partitions int) {
 	return partitions
 }
 
-// WithFailedPartitions returns resp, the response to a request that has failed as a whole. But if only its group
-// has the code, the result also fails each partition of req, as version 1 does. resp may be overwritten.
+// WithFailedPartitions returns resp, unless that has a [GroupError]. It then returns a copy in the same
+// form, whose topics are those of req, with the group's code in each partition.
 func WithFailedPartitions(resp, req kwire.Message, version int16) kwire.Message {
 	code := GroupError(resp, version)
 	if code == kerror.None {
 		return resp
 	}
 
-	old, _ := OldForm(req, version)
-	kreflect.Fail(resp, old, version, code)
-	return withGroupErrorInPartitions(resp, groupErrorFrom-1)
+	old, err := toLegacyFields(resp, version)
+	if err != nil {
+		return resp // encoding it reports the same error
+	}
+
+	oldReq, _ := toLegacyFields(req, version) // it was decoded in this version
+	failed := byname.NewLike(resp)
+	kreflect.Fail(failed, oldReq, version, code)
+	failPartitions(failed, code)
+
+	old = byname.ShallowCopy(old)
+	byname.Field(old, "Topics").Set(byname.Field(failed, "Topics"))
+	if usesGroups := byname.Len(byname.Field(resp, "Groups")) > 0; usesGroups {
+		NewForm(old, version)
+	}
+	return old
 }
 
 // withGroupErrorInPartitions returns m, which uses the legacy fields, or a copy whose
@@ -86,6 +104,12 @@ func withGroupErrorInPartitions(m kwire.Message, version int16) kwire.Message {
 	}
 
 	m = kreflect.Clone(m)
+	failPartitions(m, code)
+	return m
+}
+
+// failPartitions gives each partition in the legacy fields of m the code, and no commit.
+func failPartitions(m kwire.Message, code kerror.Code) {
 	byname.ForEach(byname.Body(m), "Topics.Partitions", func(p reflect.Value) {
 		byname.SetInt(p.FieldByName("ErrorCode"), int64(code))
 		byname.SetInt(p.FieldByName("CommittedOffset"), -1)
@@ -93,5 +117,4 @@ func withGroupErrorInPartitions(m kwire.Message, version int16) kwire.Message {
 			byname.Assign(metadata, reflect.ValueOf(""))
 		}
 	})
-	return m
 }
