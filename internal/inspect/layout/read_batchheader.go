@@ -47,6 +47,7 @@ func (r *reader) batchHeader(table *crc32.Table) (attributes records.Attributes,
 func (r *reader) crc(table *crc32.Table, about string) {
 	n := r.begin("crc", "uint32", about)
 	defer r.end(n)
+	start := r.at
 	stored := uint32(r.integer(4))
 	r.set(n, fmt.Sprintf("0x%08x", stored), "")
 	if r.fault != nil || table == nil {
@@ -54,8 +55,7 @@ func (r *reader) crc(table *crc32.Table, about string) {
 	}
 
 	if computed := crc32.Checksum(r.src[r.at:], table); stored != computed {
-		n.Fault = checksumFault(n.Offset, fmt.Sprintf("0x%08x", stored), fmt.Sprintf("0x%08x", computed))
-		r.corrupt = append(r.corrupt, n.Fault)
+		r.markCorrupt(n, checksumFault(start, fmt.Sprintf("0x%08x", stored), fmt.Sprintf("0x%08x", computed)))
 	}
 }
 
@@ -73,6 +73,9 @@ func checksumFault(at int, stored, computed string) *Fault {
 func (r *reader) attributes(width int) int64 {
 	n := r.begin("attributes", "int"+strconv.Itoa(8*width), "flags")
 	flags := r.integer(width)
+	if n == nil {
+		return flags
+	}
 
 	phrases := []string{"compression " + records.Attributes(flags).Codec().String()}
 	for _, flag := range []struct {
@@ -98,6 +101,9 @@ func (r *reader) attributes(width int) int64 {
 func (r *reader) timestamp(name, about string) {
 	n := r.begin(name, "int64", about)
 	ms := r.integer(8)
+	if n == nil {
+		return
+	}
 
 	text := strconv.FormatInt(ms, 10)
 	// Outside this range, the number is probably not a time.

@@ -16,7 +16,7 @@ func (r *reader) structure(t *model.Struct) *value.Struct {
 	if r.opts.Values {
 		s = value.New(t)
 	}
-	if r.opts.HideSecrets {
+	if r.opts.HideSecrets && !r.opts.FaultsOnly {
 		defer r.endSecrets(r.beginSecrets(s))
 	}
 
@@ -225,6 +225,9 @@ func (r *reader) skipElements(first, count int, read func(i int)) {
 
 // showSkipped closes the node n, which represents hidden elements.
 func (r *reader) showSkipped(n *Node, count int) {
+	if n == nil {
+		return
+	}
 	n.Value = fmt.Sprintf("%d more", count)
 	n.About = "not shown"
 	r.end(n)

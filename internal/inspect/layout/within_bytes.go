@@ -63,12 +63,14 @@ func versionInside(m *model.Message, data []byte) *Content {
 // openBytes adds nodes to n for the message in the bytes of field f. start is
 // the offset of the bytes.
 func (r *reader) openBytes(n *Node, f *model.Field, start int, content []byte) {
-	if f.Name == "RequestData" {
+	if holdsRequest(f) {
 		r.openRequest(n, f, start, content)
 	} else {
 		r.explain(r.newBytesPart(n, f, start, content), r.bytesContent(f, content))
 	}
 }
+
+func holdsRequest(f *model.Field) bool { return f.Name == "RequestData" }
 
 func (r *reader) newBytesPart(n *Node, f *model.Field, start int, content []byte) bytesPart {
 	length := &Node{}
