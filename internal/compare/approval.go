@@ -76,10 +76,12 @@ func messagesByName(set *model.Set) map[string]*model.Message {
 // listedName returns the name under which a list has a message of the new set. That is "Ping"
 // for PingRequest and PingResponse, or "PingRequest" if a stored message is named Ping.
 func (a *approval) listedName(m *model.Message) string {
-	if api := m.APIName(); api != m.Name && a.new[api] != nil {
+	api := m.APIName()
+	isTaken := api != m.Name && a.new[api] != nil
+	if isTaken || api == "" { // a schema can be named just Request
 		return api + "Request"
 	}
-	return m.APIName()
+	return api
 }
 
 // untrueLines returns an objection to each line that is not true of the new set. So no line can approve

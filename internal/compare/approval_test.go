@@ -12,6 +12,7 @@ import (
 )
 
 // setOf builds a set from a text such as "Ping 1 0-2 unstable, Lease data 0-1", where 1 is the key of an API.
+// The API _ has an empty name.
 func setOf(t *testing.T, text string) *model.Set {
 	t.Helper()
 	archive := &txtar.Archive{}
@@ -26,8 +27,9 @@ func setOf(t *testing.T, text string) *model.Set {
 			add(words[0], `"type": "data"`)
 			continue
 		}
-		add(words[0]+"Request", fmt.Sprintf(`"type": "request", "apiKey": %s, "listeners": ["broker"], "latestVersionUnstable": %t`, words[1], len(words) > 3))
-		add(words[0]+"Response", `"type": "response", "apiKey": `+words[1])
+		api := strings.TrimPrefix(words[0], "_")
+		add(api+"Request", fmt.Sprintf(`"type": "request", "apiKey": %s, "listeners": ["broker"], "latestVersionUnstable": %t`, words[1], len(words) > 3))
+		add(api+"Response", `"type": "response", "apiKey": `+words[1])
 	}
 	return buildSet(t, archive, "")
 }
@@ -78,6 +80,7 @@ func TestOneRunNamesEveryMissingLine(t *testing.T) {
 		{"line_of_other_API", "Ping 1 0-1, Watch 2 0-1", "Ping 1 1, Watch 2 1", "Ping 0", "Watch 0"},
 		{"gap_before_new_version", "Ping 1 0", "Ping 1 5", "", "Ping 0"},
 		{"unstable_version_needs_none", "Ping 1 0-2 unstable", "Ping 1 none", "", "Ping 0-1"},
+		{"API_without_a_name", "_ 1 0-1", "_ 1 1", "", "Request 0"},
 		{"line_of_stored_message", "Job 1 0-3, Job data 0", "Job 1 none, Job data none", "Job 0-3", "JobRequest 0-3"},
 	}
 	for _, test := range tests {
