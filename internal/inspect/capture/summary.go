@@ -45,7 +45,10 @@ func (c *Call) Latency() (time.Duration, bool) {
 
 // Summary describes the call in one line. A call with a truncated response counts as answered, and is
 // marked as incomplete, if the capture has the start of its connection or an earlier whole response on it.
-func (c *Call) Summary(catalog *layout.Catalog) string {
+func (c *Call) Summary(catalog *layout.Catalog) string { return c.SummaryWith(catalog, nil) }
+
+// SummaryWith is like Summary, for a caller that has decoded c.Response already. response may be nil.
+func (c *Call) SummaryWith(catalog *layout.Catalog, response *layout.Decoded) string {
 	at := "no time"
 	if !c.Time.IsZero() {
 		at = c.Time.UTC().Format("15:04:05.000000")
@@ -63,7 +66,7 @@ func (c *Call) Summary(catalog *layout.Catalog) string {
 	}
 
 	if c.IsAnswered() {
-		return line + ", " + c.answer(catalog)
+		return line + ", " + c.answer(catalog, response)
 	}
 	return line + ", " + whyUnanswered[c.Outcome]
 }
@@ -76,8 +79,8 @@ var whyUnanswered = map[Outcome]string{
 }
 
 // answer describes the response and names its error codes. Those of a malformed response are
-// omitted, because they may be other bytes.
-func (c *Call) answer(catalog *layout.Catalog) string {
+// omitted, because they may be other bytes. d is nil unless the response has been decoded.
+func (c *Call) answer(catalog *layout.Catalog, d *layout.Decoded) string {
 	text, frame := "answered", c.Response
 	if latency, known := c.Latency(); known {
 		text += fmt.Sprintf(" after %v", latency.Round(time.Microsecond))
@@ -87,7 +90,9 @@ func (c *Call) answer(catalog *layout.Catalog) string {
 		text, frame = text+" (incomplete in the capture)", c.PartialResponse
 	}
 
-	d, _ := c.Decode(catalog, frame, model.Response, layout.Options{NoTree: true})
+	if d == nil {
+		d, _ = c.Decode(catalog, frame, model.Response, layout.Options{NoTree: true})
+	}
 	if d == nil || (d.Fault != nil && c.PartialResponse == nil) {
 		return text
 	}
