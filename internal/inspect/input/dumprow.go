@@ -16,6 +16,7 @@ type dumpRow struct {
 	bytes     []byte
 	text      string // the rest of the line, with any borders
 	separated bool   // it is clear where the bytes end and the text begins
+	mistyped  string // the group at which the bytes end, if it has one wrong digit
 }
 
 // halfRow is the number of bytes after which some tools write an extra space.
@@ -40,7 +41,16 @@ func splitRow(line string, limit int) dumpRow {
 	if len(data) > halfRow && len(text) == len(data)+1 && text[halfRow] == ' ' {
 		text = text[:halfRow] + text[halfRow+1:]
 	}
-	return dumpRow{bytes: data, text: text, separated: separated}
+	row := dumpRow{bytes: data, text: text, separated: separated}
+	if word, _, _ := strings.Cut(text, " "); why == atOtherWord && isMistyped(word) {
+		row.mistyped = word
+	}
+	return row
+}
+
+// isMistyped reports whether word is a group of bytes, except for one character.
+func isMistyped(word string) bool {
+	return len(word)%2 == 0 && len(strings.Trim(word, hexDigits)) == 1 && !strings.ContainsAny(word, "|>")
 }
 
 // cutBytes parses groups of digits with one space between them, up to limit bytes. It

@@ -1,10 +1,12 @@
 package input
 
 import (
+	"cmp"
 	"encoding/base64"
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -32,23 +34,35 @@ func readHex(text string) ([]byte, error) {
 	}
 
 	groups := strings.Fields(text)
-	odd := false
 	for _, group := range groups {
-		odd = odd || len(group)%2 != 0
+		if err := checkDigits(group, ""); err != nil {
+			return nil, err
+		}
 	}
 
-	digits := strings.Join(groups, "")
-	b, err := hex.DecodeString(digits)
-	if wrong, ok := errors.AsType[hex.InvalidByteError](err); ok {
-		return nil, fmt.Errorf("found %q", byte(wrong))
+	// A line may end within a byte, and so may a copy that is incomplete.
+	odd := slices.IndexFunc(groups, func(group string) bool { return len(group)%2 != 0 })
+	if odd >= 0 && odd < len(groups)-1 && strings.ContainsAny(text, " \t") {
+		return nil, wrongWord(groups[odd], "has an odd number of digits; add the missing one")
 	}
-	switch {
-	case err != nil:
-		return nil, fmt.Errorf("odd number of digits: %d", len(digits))
-	case odd && strings.ContainsAny(text, " \t"):
-		return nil, errors.New("a group has an odd number of digits")
+	return readDigits(strings.Join(groups, ""))
+}
+
+// readDigits parses text that has nothing but hexadecimal digits.
+func readDigits(digits string) ([]byte, error) {
+	if len(digits)%2 != 0 {
+		return nil, fmt.Errorf("odd number of digits: %d; copy all of them", len(digits))
 	}
-	return b, nil
+	return hex.DecodeString(digits)
+}
+
+// checkDigits reports the first character of word that is no digit, apart from a mark at its start.
+func checkDigits(word, mark string) error {
+	rest := strings.TrimLeft(strings.TrimPrefix(word, mark), hexDigits)
+	if rest == "" {
+		return nil
+	}
+	return &wordError{word: word, at: len(word) - len(rest), length: 1, fault: "is not a hex digit; correct or remove it"}
 }
 
 var errMaybeDecimal = errors.New(
@@ -67,7 +81,7 @@ func readSeparated(text, separator string) ([]byte, error) {
 			return nil, errMaybeDecimal
 		}
 		if err != nil || len(b) != 1 {
-			return nil, fmt.Errorf("found %.30q, want two digits", word)
+			return nil, cmp.Or(checkDigits(word, ""), wrongWord(word, "is not a byte; write two digits"))
 		}
 
 		// Decimal numbers have no leading zeros and no letters.
@@ -88,11 +102,7 @@ func readMarked(text, mark string) ([]byte, error) {
 	digits, found := strings.CutPrefix(text, mark)
 	markedOnce := found && len(digits) > 2 && strings.Trim(digits, hexDigits) == ""
 	if markedOnce && mark != `\x` { // an escape never stands for several bytes
-		b, err := hex.DecodeString(digits)
-		if err != nil {
-			return nil, fmt.Errorf("odd number of digits: %d", len(digits))
-		}
-		return b, nil
+		return readDigits(digits)
 	}
 
 	if i := strings.IndexAny(text, "{["); i >= 0 && mark != `\x` {
@@ -117,7 +127,7 @@ func readMarked(text, mark string) ([]byte, error) {
 		// An escape has exactly two digits, but a number may omit a leading zero.
 		rightLength := len(digits) == 2 || (len(digits) == 1 && mark != `\x`)
 		if !found || err != nil || !rightLength {
-			return nil, fmt.Errorf("found %.30q, want a byte such as %s0f", word, mark)
+			return nil, cmp.Or(checkDigits(word, mark), wrongWord(word, "is not a byte; write one as "+mark+"0f"))
 		}
 		dst = append(dst, byte(n))
 	}

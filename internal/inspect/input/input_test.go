@@ -160,7 +160,7 @@ func TestErrors(t *testing.T) {
 		want string
 	}{
 		{"0000002", input.Hex, "odd number of digits"},
-		{"00zz", input.Hex, `'z'`},
+		{"00zz", input.Hex, `"z" in line 1, column 3`},
 		{"not: bytes?", input.Auto, "not hex"},
 		{"AA*A", input.Base64, "not base64"},
 		{"hello", input.Dump, "line 1"},

@@ -69,7 +69,7 @@ func readNumbers(text string) ([]byte, error) {
 		n, err := strconv.Atoi(word)
 		isDecimal := err == nil && strconv.Itoa(n) == word // a leading zero may mean an octal number
 		if !isDecimal || n < -128 || n > 255 {
-			return nil, fmt.Errorf("%.30q is not a decimal number from -128 to 255", word)
+			return nil, wrongWord(word, "is not a decimal number from -128 to 255; correct it")
 		}
 		low, high = min(low, n), max(high, n)
 		dst = append(dst, byte(n))

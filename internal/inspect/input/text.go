@@ -73,16 +73,13 @@ func foreignError(data []byte) error {
 		at = bytes.IndexFunc(text, isOtherSpace)
 	}
 
-	before := text[:at]
-	line := 1 + bytes.Count(before, []byte("\n"))
-	column := 1 + utf8.RuneCount(before[bytes.LastIndexByte(before, '\n')+1:])
 	c, _ := utf8.DecodeRune(text[at:])
 
 	advice := "remove or replace it"
 	if c == '…' {
 		advice = "it may stand for bytes that were left out, so copy them from where they are shown in full"
 	}
-	return fmt.Errorf("the character %q in line %d, column %d is not valid in any form; %s", c, line, column, advice)
+	return fmt.Errorf("the character %q in %s is not valid in any form; %s", c, position(string(text[:at])), advice)
 }
 
 // toUTF8 returns the text in data, with a control character for each invalid byte.

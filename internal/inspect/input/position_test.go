@@ -1,0 +1,39 @@
+package input_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/kgen-go/kgen/internal/inspect/input"
+)
+
+func TestErrorSaysWhereAndWhatToDo(t *testing.T) {
+	const correct = " is not a hex digit; correct or remove it"
+	for name, test := range map[string]struct{ text, want string }{
+		"groups":             {"0000 0021\n0150 00g2", `"g" in line 2, column 8` + correct},
+		"margins":            {"\n\n   00 1g", `"g" in line 3, column 8` + correct},
+		"Windows":            {"\ufeff0000\r\n0O21\r\n", `"O" in line 2, column 2` + correct},
+		"no-break spaces":    {"00\u00a001\u00a0l2", `"l" in line 1, column 7` + correct},
+		"like base64":        {"000000210015000g", `"g" in line 1, column 16` + correct},
+		"colons":             {"00:21:1z", `"z" in line 1, column 8` + correct},
+		"one mark":           {"0x0000002o", `"o" in line 1, column 10` + correct},
+		"escapes":            {`\x00\x2o`, `"o" in line 1, column 8` + correct},
+		"code with comments": {"b := []byte{ // not 0x1g\n\t0x00, 0x1g,\n}", `"g" in line 2, column 11` + correct},
+		"like a comment":     {"00 01 # 02", `"#" in line 1, column 7` + correct},
+		"literal":            {`b"\x00\x2o"`, `"o" in line 1, column 10` + correct},
+		"xxd":                {"00000000: 0000 00l3  ....", `line 1: "l" in column 18 is not a hex digit; correct it`},
+		"hexdump":            {"0000  00 13\n0002  00 0g 67", `line 2: "g" in column 11 is not a hex digit; correct it`},
+		"words":              {"hello, this is not hex", `"h" in line 1, column 1` + correct},
+		"decimal":            {"[10,\n 1o]", `"1o" in line 2, column 2 is not a decimal number from -128 to 255; correct it`},
+		"missing digit":      {"0000 000 0021", `"000" in line 1, column 6 has an odd number of digits; add the missing one`},
+		"cut within a byte":  {"0000 0021 001", "odd number of digits: 11; copy all of them"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b, err := input.Read([]byte(test.text), input.Auto)
+
+			if err == nil || !strings.Contains(err.Error(), test.want) {
+				t.Errorf("Read(%q) = %x, %v, want an error with %q", test.text, b, err, test.want)
+			}
+		})
+	}
+}
