@@ -6,7 +6,8 @@
 //	$ echo 00000006 00000005 001b | kgen-inspect decode -message HeartbeatResponse -version 0
 //	...
 //	HeartbeatResponse v0: 8 bytes left over
-//	kgen-inspect: the bytes are valid with -frame -version 0, or with -header -version 1, 2 or 3
+//	kgen-inspect: the bytes may be this message with -frame -version 0, or with -header -version 1, 2 or 3
+//	kgen-inspect: for another message, change or omit -message and -version
 //
 // This file decides when to give advice: annotate if a message could not be decoded at all, and
 // notes if it may have been misread. search.go finds the other readings, and wording.go words them
@@ -18,10 +19,13 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"math"
+	"slices"
 
 	"github.com/kgen-go/kgen/internal/inspect"
 	"github.com/kgen-go/kgen/internal/inspect/datadir"
 	"github.com/kgen-go/kgen/internal/inspect/layout"
+	"github.com/kgen-go/kgen/internal/model"
 )
 
 // Input is what the user has provided.
@@ -75,6 +79,8 @@ const (
 	maxSearched = 64 << 10
 	// maxSearches limits the frames for which every schema is tried, which is slow.
 	maxSearches = 32
+	// maxFrame limits a plausible size. It is the default limit of a broker for requests.
+	maxFrame = 100 << 20
 )
 
 // annotate adds advice to an error from [inspect.Messages].
@@ -83,76 +89,69 @@ func (a *adviser) annotate(err error) error {
 	if !errors.As(err, &failed) {
 		return err
 	}
-	if unnamed := a.withoutName(); unnamed != "" {
-		return fmt.Errorf("%w; %s", err, joinAdvice(a.asNamed(failed.Bytes), unnamed))
+	if errors.Is(err, layout.ErrAmbiguous) { // valid with and without a stored prefix
+		return a.withBothReadings(err, failed.Stored)
 	}
 
-	// Other schemas come last, because a wrong reading is the more likely cause.
-	err = a.withOtherReadings(err, failed)
-	if errors.As(err, new(layout.NotInSchemasError)) {
-		return fmt.Errorf("%w; %s", err, a.controls.OtherSchemas)
+	clauses := a.adviseOnFailure(failed.Bytes, a.otherReadings(failed))
+	if errors.As(err, new(layout.NotInSchemasError)) && a.withoutName() == "" {
+		clauses = append(clauses, a.controls.OtherSchemas) // last, because a wrong reading is more likely
 	}
-	return err
+	return fmt.Errorf("%w%s", err, introduce("; ", joinAdvice(clauses...)))
 }
 
-// withOtherReadings adds the settings to err that may decode the failed bytes.
-func (a *adviser) withOtherReadings(err error, failed *inspect.Error) error {
+// otherReadings returns the settings that may decode the failed bytes.
+func (a *adviser) otherReadings(failed *inspect.Error) string {
 	named := a.hints.Message // by the user, or nil
 
 	switch {
-	case errors.Is(err, layout.ErrRemoved):
+	case errors.Is(failed, layout.ErrRemoved):
 		tried := allParts
 		if inspect.HasReadableClientID(failed.Bytes, a.hints.Parts) {
 			tried = []layout.Parts{a.hints.Parts} // other parts would fit only by chance
 		}
-		return fmt.Errorf("%w; %s", err, joinAdvice(a.controls.OlderSchemas, a.asAnyMessage(failed.Bytes, tried)))
+		return joinAdvice(a.controls.OlderSchemas, a.asAnyMessage(failed.Bytes, tried))
 
 	case named == nil:
-		return fmt.Errorf("%w; %s", err, cmp.Or(a.asAnyMessage(failed.Bytes, allParts), a.controls.NameMessage))
+		return cmp.Or(a.asAnyMessage(failed.Bytes, allParts), a.controls.NameMessage)
 
-	case errors.Is(err, layout.ErrAmbiguous): // valid with and without a stored prefix
-		return a.withBothReadings(err, failed.Stored)
-
-	case errors.Is(err, layout.ErrNoVersion):
-		if settings := a.settingsForNamed(failed.Bytes, allParts); settings != "" {
-			return fmt.Errorf("%w; they are valid with %s", err, settings)
-		}
+	case errors.Is(failed, layout.ErrNoVersion):
 		setVersion := fmt.Sprintf("%s %s (%s)", a.controls.Set, a.controls.Version, named.Valid)
-		return fmt.Errorf("%w; %s", err, joinAdvice(setVersion, a.prefixRemark()))
+		return cmp.Or(a.asNamed(failed.Bytes), joinAdvice(setVersion, a.prefixRemark()))
 	}
-
-	return fmt.Errorf("%w%s", err, introduce("; ", a.asNamed(failed.Bytes)))
+	return a.asNamed(failed.Bytes)
 }
 
 // notes returns all advice on the current message, d.
 func (a *adviser) notes(d *layout.Decoded) []string {
-	if !d.OK() {
-		if unnamed := a.withoutName(); unnamed != "" {
-			return nonEmpty(a.asNamed(d.Bytes), unnamed)
-		}
+	readings := nonEmpty(a.adviseOn(d), a.prefixNote(d))
+	if d.WellFormed() {
+		return readings
 	}
-
-	readings := a.adviseOn(d)
-	return nonEmpty(a.adviseOnCut(d, readings), readings, a.prefixNote(d))
+	return a.adviseOnFailure(d.Bytes, readings...)
 }
 
-// adviseOnCut returns the advice for a frame that ends before its size says, given the other
-// readings of the current message, d. If the size is the only fault, that fault says so itself.
-func (a *adviser) adviseOnCut(d *layout.Decoded, readings string) string {
-	size := layout.ClaimedSize(d.Bytes)
-	endsEarly := d.Fault != nil && d.Fault.Short
-	if !endsEarly || a.isAfterFault || d.Parts != layout.WholeFrame || size <= int64(len(d.Bytes)) {
-		return ""
+// adviseOnFailure returns all advice on a message that could not be read. Short bytes often fit some
+// message by chance, so its other readings never replace or precede the advice on a cut.
+func (a *adviser) adviseOnFailure(current []byte, readings ...string) []string {
+	if unnamed := a.withoutName(); unnamed != "" {
+		return nonEmpty(a.asNamed(current), unnamed)
+	}
+	return nonEmpty(slices.Concat([]string{a.asCutFrame(current)}, readings, []string{a.withOtherName()})...)
+}
+
+// mayBeCut reports whether the current message starts with a plausible size that exceeds its length.
+func (a *adviser) mayBeCut(current []byte) bool {
+	var limit int64
+	switch m := a.hints.Message; {
+	case a.hints.Parts == layout.WholeFrame:
+		limit = maxFrame
+	case a.hints.Parts == layout.BodyOnly && (m.Type == model.Request || m.Type == model.Response):
+		limit = math.MaxUint16 // the user may have named a frame, but a body's first string also reads as a large size
 	}
 
-	// Bytes that have no size at all usually seem to start with a large one.
-	switch {
-	case readings == "" && looksTruncated(d):
-		return "the frame is " + describeCut(size, len(d.Bytes))
-	case readings != "" && (a.hints.Message != nil || a.asReframedRequest() != ""):
-		return "" // the other reading is hardly valid by chance
-	}
-	return "if this is a frame, it is " + describeCut(size, len(d.Bytes))
+	size := layout.ClaimedSize(current)
+	return int64(len(current)) < size && size <= limit && !a.isAfterFault && a.asReframedRequest() == ""
 }
 
 // adviseOn suggests other readings of the current message, d, or returns "".
@@ -180,25 +179,21 @@ func (a *adviser) adviseOnNamed(d *layout.Decoded) string {
 // adviseOnRequest suggests other messages for bytes that were read without a name, if
 // they make a doubtful request. Each search counts toward maxSearches.
 func (a *adviser) adviseOnRequest(d *layout.Decoded) string {
-	// No search identifies a response that is truncated or too large. Saying so once is enough.
-	fallback := ""
-	if a.offset == 0 && isLikelyResponse(d) {
-		fallback = a.controls.NameMessage
-	}
-
 	switch {
-	case a.exceedsSearchLimit(d):
-		return fallback
-	case isCertainRequest(d):
+	case isCertainRequest(d), a.searches == maxSearches:
 		return ""
-	case a.searches == maxSearches:
+	case a.offset > 0 && a.exceedsSearchLimit(d):
 		return ""
 	case looksTruncated(d) && !mayBeResponse(d):
 		return a.asReframedRequest() // if it is valid as another message, that is by chance
 	}
 
 	a.searches++
-	return cmp.Or(a.asAnyMessage(d.Bytes, allParts), fallback)
+	found := a.asAnyMessage(d.Bytes, allParts)
+	if found == "" && a.offset == 0 && isLikelyResponse(d) {
+		return a.controls.NameMessage // no search identifies a response that is malformed or too large
+	}
+	return found
 }
 
 // exceedsSearchLimit reports whether the current message, d, ends too far into the input for advice.

@@ -18,7 +18,7 @@ type Controls struct {
 	// Set and Unset are the verbs for giving a control a value, and for giving it none.
 	Set, Unset string
 
-	// NameMessage is the advice for bytes that are valid as no message, or as too many to list.
+	// NameMessage is the advice for bytes that may be another message than a request with its header.
 	NameMessage string
 	// OlderSchemas is the advice for a request that Kafka has removed from the protocol.
 	OlderSchemas string

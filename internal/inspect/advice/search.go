@@ -110,18 +110,17 @@ func (a *adviser) searchType(t model.MessageType, parts layout.Parts, current []
 	return fitGroup{messageType: t, fits: fits}
 }
 
-// findRequest returns the request with which the input starts, and its parts. It returns nil
-// unless that request is beyond doubt.
-func (a *adviser) findRequest() (*model.Message, layout.Parts) {
-	for _, parts := range partsWithHeader {
-		src, affordable := a.bytesToTry(parts, a.input[:layout.FrameSize(a.input)])
-		m, version, err := a.catalog.Identify(src, parts)
-		if err != nil || !affordable {
-			continue
-		}
-		if d, err := a.catalog.Decode(src, m, version, parts, layout.Options{}); err == nil && isCertainRequest(d) {
-			return m, parts
-		}
+// findRequest decodes the start of the input as a request with the given parts. It returns nil if
+// that is too costly, or with the reason why the bytes are no known request.
+func (a *adviser) findRequest(parts layout.Parts) (*layout.Decoded, error) {
+	src, affordable := a.bytesToTry(parts, a.input[:layout.FrameSize(a.input)])
+	if !affordable || a.offset > 0 { // a wrong setting shows in the first message
+		return nil, nil
 	}
-	return nil, 0
+
+	m, version, err := a.catalog.Identify(src, parts)
+	if err != nil {
+		return nil, err
+	}
+	return a.catalog.Decode(src, m, version, parts, layout.Options{})
 }

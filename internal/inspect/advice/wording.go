@@ -22,11 +22,11 @@ func (a *adviser) settingsFor(message string, f fit) string {
 
 // asNamed returns the advice for input that is valid as the named message with other settings.
 func (a *adviser) asNamed(current []byte) string {
-	return introduce("the bytes are valid with ", a.settingsForNamed(current, allParts))
+	return introduce("the bytes may be this message with ", a.settingsForNamed(current, allParts))
 }
 
 // settingsForNamed lists the settings with which the input is valid as the message that the
-// user has named. The result continues a clause that ends in "valid with":
+// user has named. The result continues a clause that ends in "with":
 //
 //	-frame -version 0, or with -header -version 1, 2 or 3
 func (a *adviser) settingsForNamed(current []byte, tried []layout.Parts) string {
@@ -50,23 +50,36 @@ func (a *adviser) withoutName() string {
 	if a.hints.Message == nil || a.offset > 0 {
 		return ""
 	}
-
-	unset := a.controls.Unset + " " + a.controls.Message
-	if a.hints.HasVersion {
-		unset += " and " + a.controls.Version
-	}
 	if a.file != datadir.Unknown {
-		return fmt.Sprintf("to read this %s, %s", a.file, unset)
+		return fmt.Sprintf("to read this %s, %s", a.file, a.unsetName())
 	}
 
-	m, parts := a.findRequest()
-	if m == nil || m == a.hints.Message {
+	for _, parts := range partsWithHeader {
+		switch d, _ := a.findRequest(parts); {
+		case d == nil || !isCertainRequest(d) || d.Message == a.hints.Message:
+		case parts == (inspect.Hints{Parts: a.hints.Parts}).Resolved().Parts:
+			return fmt.Sprintf("the bytes are a valid %s; to read it, %s", d.Message.Name, a.unsetName())
+		default:
+			return fmt.Sprintf("the bytes are a valid %s with %s; to read it, also %s",
+				d.Message.Name, a.controls.Parts[parts], a.unsetName())
+		}
+	}
+	return ""
+}
+
+// withOtherName is like withoutName for input that does not identify itself.
+func (a *adviser) withOtherName() string {
+	if a.hints.Message == nil || a.offset > 0 {
 		return ""
 	}
-	if afterwards := (inspect.Hints{Parts: a.hints.Parts}).Resolved(); parts != afterwards.Parts {
-		return fmt.Sprintf("the bytes are a valid %s with %s; to read it, also %s", m.Name, a.controls.Parts[parts], unset)
+	return "for another message, change or " + a.unsetName()
+}
+
+func (a *adviser) unsetName() string {
+	if a.hints.HasVersion {
+		return a.controls.Unset + " " + a.controls.Message + " and " + a.controls.Version
 	}
-	return fmt.Sprintf("the bytes are a valid %s; to read it, %s", m.Name, unset)
+	return a.controls.Unset + " " + a.controls.Message
 }
 
 // prefixRemark returns a clause for a named message that may be stored after a prefix, its
@@ -79,73 +92,64 @@ func (a *adviser) prefixRemark() string {
 	return ""
 }
 
-// asAnyMessage returns advice that lists the requests and responses as which the input is
-// valid with the tried parts. If some are too many to list, it ends with [Controls.NameMessage].
+// asAnyMessage returns advice that lists the requests and responses as which the input is valid with the
+// tried parts. They may fit by chance, or be too many to list, so [Controls.NameMessage] comes before them.
 func (a *adviser) asAnyMessage(current []byte, tried []layout.Parts) string {
-	groups := a.searchAll(current, tried)
+	needsName := a.offset == 0 && a.mayBeCut(current)
+	var found []string
+	for _, group := range a.searchAll(current, tried) {
+		needsName = needsName || group.tooMany || len(group.fits) > 0
+		found = append(found, a.describeGroup(group))
+	}
 
-	clauses := []string{a.asReframedRequest()}
-	for _, group := range groups {
-		clauses = append(clauses, a.describeGroup(group))
+	if !needsName {
+		return a.asReframedRequest()
 	}
-	if slices.ContainsFunc(groups, func(g fitGroup) bool { return g.tooMany }) {
-		clauses = append(clauses, a.controls.NameMessage)
-	}
-	return joinAdvice(clauses...)
+	return joinAdvice(a.asReframedRequest(), a.controls.NameMessage, joinAdvice(found...))
 }
 
 // describeGroup returns a clause that lists the fits of a group, if it has any:
 //
-//	the bytes are a valid response with -message MetadataResponse -frame -version 9
+//	the bytes may be a response with -message MetadataResponse -frame -version 9
 func (a *adviser) describeGroup(group fitGroup) string {
-	if len(group.fits) == 0 {
-		return ""
-	}
-
 	var choices []string
 	for _, f := range group.fits {
 		choices = append(choices, a.settingsFor(a.controls.Message+" "+f.message.Name, f))
 	}
-	return fmt.Sprintf("the bytes are a valid %s with %s", group.messageType, strings.Join(choices, ", or "))
+	return introduce(fmt.Sprintf("the bytes may be a %s with ", group.messageType), strings.Join(choices, ", or "))
 }
 
 // asReframedRequest returns the advice for a request that lacks the size that was
-// expected, or that has one unexpectedly. That mistake shows in the first message, so
-// later ones get no advice.
+// expected, or that has one unexpectedly.
 func (a *adviser) asReframedRequest() string {
-	src, parts := a.input, layout.WithHeader
+	parts := layout.WithHeader
 	if a.hints.Parts == layout.WithHeader {
-		src, parts = src[:layout.FrameSize(src)], layout.WholeFrame
-	}
-	if a.offset > 0 || len(src) > maxSearched {
-		return ""
+		parts = layout.WholeFrame
 	}
 	setting := a.controls.Parts[parts]
 
-	m, version, err := a.catalog.Identify(src, parts)
-	if errors.Is(err, layout.ErrRemoved) && inspect.HasReadableClientID(src, parts) {
+	switch d, err := a.findRequest(parts); {
+	case errors.Is(err, layout.ErrRemoved) && inspect.HasReadableClientID(a.input, parts):
 		return fmt.Sprintf("the bytes may be a request with %s, but %v; %s", setting, err, a.controls.OlderSchemas)
-	}
-	if err != nil {
-		return ""
-	}
-
-	switch d, err := a.catalog.Decode(src, m, version, parts, layout.Options{}); {
-	case err != nil:
+	case d == nil:
 		return ""
 	case d.OK():
-		return "the bytes are a valid " + m.Name + " with " + setting
+		return "the bytes are a valid " + d.Message.Name + " with " + setting
 	case d.WellFormed():
-		return "except for corrupt records, the bytes are a valid " + m.Name + " with " + setting
+		return "except for corrupt records, the bytes are a valid " + d.Message.Name + " with " + setting
 	case looksTruncated(d):
-		return "the bytes may be a truncated " + m.Name + " with " + setting
+		return "the bytes may be a truncated " + d.Message.Name + " with " + setting
 	}
 	return ""
 }
 
-// describeCut continues a clause about a frame that ends in "is".
-func describeCut(size int64, present int) string {
-	return fmt.Sprintf("cut short: by its size, it has %d bytes, but only %d are here; copy all of it", size, present)
+// asCutFrame returns the advice for a frame that ends before its size says.
+func (a *adviser) asCutFrame(current []byte) string {
+	if !a.mayBeCut(current) {
+		return ""
+	}
+	return fmt.Sprintf("the frame may be cut short: by its size, it has %d bytes, but only %d are here; copy all of it",
+		layout.ClaimedSize(current), len(current))
 }
 
 // introduce returns intro and text, or "" if there is no text.

@@ -21,7 +21,7 @@ func printMessages(opts *decodeOptions, catalog *layout.Catalog, std base.Stdio,
 	case err != nil:
 		return err
 	case len(src) == 0:
-		return errors.New("the input is empty")
+		return errors.New("the input is empty; pass the bytes in a file or on standard input")
 	}
 
 	in := advice.Input{
