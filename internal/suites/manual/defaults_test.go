@@ -18,14 +18,15 @@ const defaultsHeading = "| in | value | effect | set it to | `kapi` | vet |\n"
 
 func TestHarmfulDefaults(t *testing.T) {
 	path := findPage(t, "defaults.md")
-	before, got, found := strings.Cut(readPage(t, path), defaultsHeading)
+	before, rest, found := strings.Cut(readPage(t, path), defaultsHeading)
 	if !found {
 		t.Fatalf("%s has no table with the heading %s", path, defaultsHeading)
 	}
-	want := defaultsRows() + "\n" // the table ends the page
+	got, after, _ := strings.Cut(rest, "\n\n")
+	want := defaultsRows()
 
 	if *update {
-		if err := os.WriteFile(path, []byte(before+defaultsHeading+want), 0o644); err != nil {
+		if err := os.WriteFile(path, []byte(before+defaultsHeading+want+"\n\n"+after), 0o644); err != nil {
 			t.Fatal(err)
 		}
 		return
