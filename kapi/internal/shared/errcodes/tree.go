@@ -147,14 +147,14 @@ func (t *Tree) omittedIn(s reflect.Value, version int16, sent Outcome) (code ker
 	for i := 0; i < len(t.fields) && code == kerror.None; i++ {
 		f := &t.fields[i]
 		switch v := s.FieldByIndex(f.Index); {
-		case v.Kind() == reflect.Int16 && sent.HasSuccess:
-			code = f.firstSet(v)
 		case f.versions.Contains(version):
 			eachStruct(v, func(result reflect.Value) {
 				var sent Outcome
 				f.addSent(&sent, result, version)
 				code = cmp.Or(code, f.omittedIn(result, version, sent))
 			})
+		case v.Kind() != reflect.Slice && sent.HasSuccess:
+			code = f.firstSet(v)
 		}
 	}
 	return code

@@ -64,7 +64,11 @@ func (d *Draft) exposeFailures() (kwire.Message, error) {
 		if items := failedItems(resp, req, version, code); items != nil {
 			return items, nil
 		}
-		if h.key == kafka.KeyOffsetFetch || h.codes.SentIn(resp, version).HasSuccess {
+		showsSuccess := h.codes.SentIn(resp, version).HasSuccess
+		if showsSuccess && h.key == apis.PrivateKey { // if each item failed, the client would repeat those that are done
+			return nil, noPlaceFor(code)
+		}
+		if showsSuccess || h.key == kafka.KeyOffsetFetch {
 			return FailedRequest(resp, req, version, code)
 		}
 	}
@@ -76,6 +80,16 @@ func (d *Draft) exposeFailures() (kwire.Message, error) {
 		return d.omittedFailure(resp, code)
 	}
 	return resp, nil
+}
+
+// ExposeOmitted returns resp, or a replacement if it has a code that the version lacks. It is for a response
+// that is complete, but that the program may have edited since. It changes none that a broker has sent.
+func (h *Rules) ExposeOmitted(req, resp kwire.Message, version int16) (kwire.Message, error) {
+	if h.codes.OmittedCode(resp, version) == kerror.None {
+		return resp, nil
+	}
+	d := Draft{rules: h, req: req, version: version, Resp: resp}
+	return d.exposeFailures()
 }
 
 // omittedFailure returns the response to a request whose handler has set a code that the version lacks.

@@ -137,6 +137,35 @@ func TestCodeOfAnItemThatTheVersionLacks(t *testing.T) {
 		kwire.Add(&job.Steps).ErrorCode = kerror.InvalidRequest
 		return nil
 	}, privateOutcome{Attempts: 1, Jobs: []string{"a"}, Codes: []string{"ErrorCode POLICY_VIOLATION", "Results[0].Steps[1].ErrorCode INVALID_REQUEST"}})
+
+	wantOutcome(t, "in_a_struct_beside_a_failed_item", new(shapes.QueuedRequest), 0, func(resp *shapes.QueuedResponse) error {
+		resp.Results = []shapes.QueuedResponseResult{{Job: "a", QuotaErrorCode: kerror.InvalidRequest}}
+		resp.Commit.ErrorCode = kerror.PolicyViolation
+		return nil
+	}, privateOutcome{Attempts: 1, Jobs: []string{"a"}, Codes: []string{"ErrorCode POLICY_VIOLATION", "Results[0].QuotaErrorCode INVALID_REQUEST"}})
+}
+
+func TestTopLevelCodeThatTheVersionLacksFailsNoStoredItem(t *testing.T) {
+	wantOutcome(t, "closes", &shapes.StagedRequest{Jobs: twoJobs}, 0, func(resp *shapes.StagedResponse) error {
+		resp.ErrorCode = kerror.ThrottlingQuotaExceeded
+		resp.Results = []shapes.StagedResponseResult{{Job: "a"}, {Job: "b", ErrorCode: resp.ErrorCode}}
+		return nil
+	}, privateOutcome{Attempts: 1, IsClosed: true})
+}
+
+func TestFailAddsOnlyResultsThatGetTheCode(t *testing.T) {
+	req := new(shapes.QueuedRequest)
+	kwire.Add(&kwire.Add(&req.Queues).Jobs).Job = "a"
+
+	for version, want := range [][]string{0: nil, 1: {"a"}} {
+		resp := new(shapes.QueuedResponse)
+
+		kreflect.Fail(resp, req, int16(version), kerror.PolicyViolation)
+
+		if diff := cmp.Diff(want, jobsIn(resp)); diff != "" {
+			t.Errorf("version %d (-want +got):\n%s", version, diff)
+		}
+	}
 }
 
 func TestServerAsksForACodeInANewVersion(t *testing.T) {
