@@ -37,8 +37,15 @@ const branches = `
 	git checkout -q main
 	schema 0-3 int32 && regenerate`
 
+// onlyGoAndGit hides all other commands from the rest of a script.
+const onlyGoAndGit = `
+	go() (PATH=$original; exec go "$@")
+	git() (PATH=$original; exec git "$@")
+	original=$PATH PATH=/nonexistent
+`
+
 // newGatedReader returns a reader in an empty module. Beside the module, gate.sh has the steps of the workflow,
-// and compare.sh has only the last.
+// and compare.sh runs only the last, as on a machine that has no other tools than Go and git.
 func newGatedReader(t *testing.T, page string) *reader {
 	t.Helper()
 	if testing.Short() {
@@ -53,7 +60,7 @@ func newGatedReader(t *testing.T, page string) *reader {
 	r.prepare("")
 	_, steps := parseWorkflow(checkWorkflow(t))
 	r.check(os.WriteFile(filepath.Join(r.module, "../gate.sh"), []byte(strings.Join(steps, "\n")), 0o666))
-	r.check(os.WriteFile(filepath.Join(r.module, "../compare.sh"), []byte(steps[len(steps)-1]), 0o666))
+	r.check(os.WriteFile(filepath.Join(r.module, "../compare.sh"), []byte(onlyGoAndGit+steps[len(steps)-1]), 0o666))
 	return r
 }
 
@@ -164,22 +171,6 @@ func (r *reader) compareOnMain(script string) string {
 		export BEFORE="$(git -C ../clone rev-parse before)" GITHUB_BASE_REF= GITHUB_REF=refs/heads/main
 		(cd ../clone && sh -e ../compare.sh 2>&1) && echo "the job passes" || echo "the job fails with $?"`)
 	return r.stdout
-}
-
-// Other CI systems and small images lack the tools of GitHub's runners.
-func TestWorkflowRunsOnlyGoAndGit(t *testing.T) {
-	skipWithout(t, "sh")
-	_, steps := parseWorkflow(checkWorkflow(t))
-
-	for _, status := range []string{"0", "1"} {
-		stubs := "PATH=/nonexistent; git() { :; }; go() { echo \"$3\"; [ $3 != compare ] || return " + status + "; }\n"
-
-		out, err := exec.Command("sh", "-ec", stubs+strings.Join(steps, "\n")).CombinedOutput()
-
-		if string(out) != "-check\nvet\nlint\ncompare\n" || (err == nil) != (status == "0") {
-			t.Errorf("if compare exits with %s: got %v and %q, want the same status, and only the four commands of kgen", status, err, out)
-		}
-	}
 }
 
 func TestCheckOfAScriptStopsTheJob(t *testing.T) {
