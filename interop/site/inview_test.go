@@ -41,7 +41,7 @@ func TestMarkedBytesAreInView(t *testing.T) {
 			b.submit(t, form{pasted: hex.EncodeToString(long), parts: "frame"})
 		},
 	} {
-		for device, width := range map[string]int64{"laptop": 1280, "phone": 390} {
+		for device, width := range map[string]int64{"laptop": 1280, "phone": 320} {
 			t.Run(name+" on a "+device, func(t *testing.T) {
 				b.run(t, chromedp.EmulateViewport(width, 800))
 				load(t)
@@ -76,4 +76,62 @@ func checkEachLineInView(t *testing.T, b *browser) {
 			t.Fatalf("with the focus on line %d, %s", i, hidden)
 		}
 	}
+}
+
+// Keys scroll other lines under a resting pointer. The mark must follow the focus until the pointer moves.
+func TestKeyboardWinsOverRestingPointer(t *testing.T) {
+	b := open(t)
+	b.run(t, chromedp.EmulateViewport(1280, 500))
+	b.goTo(t, "Produce.html#v13")
+	lines := shown(".tree") + "[0].children"
+	const x, y, start = 300, 470, 20
+	b.run(t,
+		chromedp.Evaluate[chromedp.Void](fmt.Sprintf(`%s[%d].scrollIntoView({block: "end"})`, lines, start)),
+		chromedp.MouseClickXY(x, y))
+	pointed := `document.elementFromPoint(` + fmt.Sprint(x, ",", y) + `).closest(".tree li")`
+	b.run(t, chromedp.Evaluate[chromedp.Void](`void (window.clicked = `+pointed+`)`))
+
+	// The browser tells the page what is under the pointer after it has drawn the page.
+	b.run(t,
+		chromedp.KeyEvent(kb.Home),
+		chromedp.Poll[chromedp.Void](`!clicked.matches(":hover")`, chromedp.WithPollingTimeout(patience)))
+
+	if !eval[bool](t, b, lines+`[0].matches(":focus.on")`) {
+		_, got := marked(t, b, 0)
+		t.Errorf("after the key Home, the marked lines are %q, want the first line", got)
+	}
+	b.run(t, chromedp.MouseEvent(chromedp.MouseMoved, x+1, y))
+	if !eval[bool](t, b, pointed+`.matches(".on:not(:focus)")`) {
+		t.Error("the pointer has moved, but its line is not marked")
+	}
+	b.checkPages(t)
+}
+
+// On a phone, the form fills the screen, so a link must lead past it.
+func TestSharedLinkOpensAtResult(t *testing.T) {
+	// This link has the response of docs/guide/decoding.md.
+	const link = "#d=AAAAFAAAAAkAAAAAAAIGb3JkZXIAAAAA&m=DeleteGroupsResponse&p=2&v=2"
+	isInView := func(selector string) string {
+		return `(r => r.top >= 0 && r.bottom <= innerHeight)(document.querySelector("` + selector + `").getBoundingClientRect())`
+	}
+	b := open(t)
+	b.run(t, chromedp.EmulateViewport(320, 568))
+
+	b.decoder(t, link)
+
+	if !eval[bool](t, b, isInView("#answer h3")+" && "+isInView("#answer .tree li")) {
+		t.Error("the heading of the result and its first line are not both in view")
+	}
+	if eval[bool](t, b, `(e => e.scrollWidth > e.clientWidth)(document.getElementById("message"))`) {
+		t.Error("the field Message cuts off the name")
+	}
+
+	// Whoever makes a link has seen its result, so the page must stay where it is.
+	b.submit(t, form{pasted: request, parts: "frame"})
+	b.run(t, chromedp.Evaluate[chromedp.Void](`document.getElementById("link").scrollIntoView({block: "center"})`))
+	b.changeAddress(t, `document.getElementById("link").click()`)
+	if !eval[bool](t, b, isInView("#link")) {
+		t.Error("a click on the link scrolls it out of view")
+	}
+	b.checkPages(t)
 }
