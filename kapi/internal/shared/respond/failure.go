@@ -1,7 +1,6 @@
 package respond
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"reflect"
@@ -59,7 +58,7 @@ func (d *Draft) exposeFailures() (kwire.Message, error) {
 		return resp, nil
 	}
 
-	code := cmp.Or(h.codes.TopLevelCode(resp), legacy.GroupError(resp, version))
+	code := h.codes.TopLevelCode(resp)
 	if code != kerror.None {
 		if items := failedItems(resp, req, version, code); items != nil {
 			return items, nil
@@ -74,7 +73,7 @@ func (d *Draft) exposeFailures() (kwire.Message, error) {
 	}
 
 	if h.key == kafka.KeyOffsetFetch || h.key == kafka.KeyDescribeShareGroupOffsets {
-		resp = withoutOffsetsOfFailedGroups(resp)
+		resp = legacy.WithFailedPartitions(withoutOffsetsOfFailedGroups(resp), req, version)
 	}
 	if code := h.codes.OmittedCode(resp, version); code != kerror.None {
 		return d.omittedFailure(resp, code)
