@@ -70,7 +70,7 @@ func GroupErrorCarriers(m kwire.Message, version int16) (partitions int) {
 }
 
 // WithFailedPartitions returns resp, unless that has a [GroupError]. It then returns a copy in the same
-// form, whose topics are those of req, with the group's code in each partition.
+// form, whose topics are those of req, with a failure in each partition.
 func WithFailedPartitions(resp, req kwire.Message, version int16) kwire.Message {
 	code := GroupError(resp, version)
 	if code == kerror.None {
@@ -83,6 +83,9 @@ func WithFailedPartitions(resp, req kwire.Message, version int16) kwire.Message 
 	}
 
 	oldReq, _ := toLegacyFields(req, version) // it was decoded in this version
+	if code == kerror.UnknownTopicOrPartition && version >= groupErrorFrom {
+		code = kerror.UnknownServerError // aiokafka would take each partition for one without a commit
+	}
 	failed := byname.NewLike(resp)
 	kreflect.Fail(failed, oldReq, version, code)
 	failPartitions(failed, code)

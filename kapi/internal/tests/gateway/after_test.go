@@ -2,6 +2,7 @@ package gateway_test
 
 import (
 	"context"
+	"slices"
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
@@ -49,4 +50,41 @@ func TestCodeThatAfterSetsReachesAClientWhoseVersionLacksIt(t *testing.T) {
 
 		WantError(t, kapi.Err(resp), code.Err())
 	})
+}
+
+// aiokafka ignores the group's code. If no partition has one, it skips the records of all of them.
+func TestGroupThatAfterFailsHasFailedPartitionsInLegacyOffsetFetch(t *testing.T) {
+	const refused = "GROUP_AUTHORIZATION_FAILED"
+	for name, c := range map[string]struct {
+		edit func(*kafka.OffsetFetchResponseGroup)
+		want []string
+	}{
+		"failed": {
+			edit: func(g *kafka.OffsetFetchResponseGroup) { g.ErrorCode = kerror.GroupAuthorizationFailed },
+			want: []string{"group: " + refused, "blue.plans: -1 " + refused, "orders: -1 " + refused},
+		},
+		"only passed on": {
+			edit: func(*kafka.OffsetFetchResponseGroup) {},
+			want: []string{"group: NOT_COORDINATOR"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inspect := func(_ context.Context, _ *Header, req kwire.Message) (func(kwire.Message) error, error) {
+				req.(*kafka.OffsetFetchRequest).Groups[0].Topics[0].Name = "only for the broker"
+				return func(resp kwire.Message) error {
+					c.edit(&resp.(*kafka.OffsetFetchResponse).Groups[0])
+					return nil
+				}, nil
+			}
+			g := newPipedGateway(t, kapi.Gateway{Inspect: inspect}, func(*Header, kwire.Message) kwire.Message {
+				return &kafka.OffsetFetchResponse{ErrorCode: kerror.NotCoordinator}
+			})
+
+			for version := int16(2); version <= 7; version++ {
+				if got := fetchOffsets(g, version, "readers"); !slices.Equal(got, c.want) {
+					t.Errorf("version %d: got %q, want %q", version, got, c.want)
+				}
+			}
+		})
+	}
 }
