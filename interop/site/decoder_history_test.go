@@ -114,17 +114,24 @@ func TestDecoderSaysWhyThereIsNoLink(t *testing.T) {
 	b := open(t)
 	b.decoder(t, "")
 
+	// As the body of an ApiVersions request, which is empty, these bytes are left over.
+	longest := strings.Repeat("00", 6<<10)
+
 	for _, c := range []struct {
-		size    int
-		hasLink bool
-	}{{6<<10 + 1, false}, {6 << 10, true}} {
-		// This is the body of an ApiVersions request, which is empty, with bytes left over.
-		b.submit(t, form{pasted: strings.Repeat("00", c.size), message: "ApiVersionsRequest", version: "0", parts: "body only"})
+		name, pasted, message string
+		hasLink, hasReason    bool
+	}{
+		{name: "too long", pasted: longest + "00", message: "ApiVersionsRequest", hasReason: true},
+		{name: "longest", pasted: longest, message: "ApiVersionsRequest", hasLink: true},
+		{name: "too long, with only an error", pasted: longest + "00", message: "Unknown", hasReason: true},
+		{name: "not bytes", pasted: longest + "!", message: "ApiVersionsRequest"},
+	} {
+		b.submit(t, form{pasted: c.pasted, message: c.message, version: "0", parts: "body only"})
 
 		text := eval[string](t, b, `document.getElementById("question").innerText`)
 		hasLink, hasReason := strings.Contains(text, "Link to this"), strings.Contains(text, "at most 6 KiB")
-		if hasLink != c.hasLink || hasReason == c.hasLink {
-			t.Errorf("with %d bytes, want a link: %t, and otherwise a reason; the form says:\n%s", c.size, c.hasLink, text)
+		if hasLink != c.hasLink || hasReason != c.hasReason {
+			t.Errorf("%s: want a link: %t, a reason: %t; the form says:\n%s", c.name, c.hasLink, c.hasReason, text)
 		}
 	}
 	b.checkPages(t)

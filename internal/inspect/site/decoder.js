@@ -27,7 +27,7 @@
     fill(get("answer"), answer.html);
     get("share").hidden = !answer.link;
     get("link").href = answer.link || "#";
-    get("no-link").hidden = Boolean(answer.link) || !answer.html;
+    get("no-link").hidden = Boolean(answer.link) || !(answer.html || answer.isTooLong);
   };
 
   // An entry of the tab's history is either a link or has the form as its state. Unlike the address, that state
