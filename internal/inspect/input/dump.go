@@ -187,8 +187,8 @@ func (r *dumpReader) readRow(i int) error {
 	switch {
 	case row.mistyped != "":
 		wrong := strings.TrimLeft(row.mistyped, hexDigits)
-		column := 1 + indexWord(line.whole, row.mistyped) + len(row.mistyped) - len(wrong)
-		return r.errorf(i, "%q in column %d is not a hex digit; correct it", wrong[:1], column)
+		at := max(indexWord(line.whole, row.mistyped), 0) + len(row.mistyped) - len(wrong)
+		return &wordError{word: line.whole, at: at, length: 1, fault: "is not a hex digit; correct it"}
 	case hasUnknownByteOrder(line, row):
 		return r.errorf(i, "the digits are grouped into words of unknown byte order; use hexdump -C or od -tx1")
 	case exact && len(row.bytes) != length:

@@ -43,7 +43,7 @@ func readHex(text string) ([]byte, error) {
 	// A line may end within a byte, and so may a copy that is incomplete.
 	odd := slices.IndexFunc(groups, func(group string) bool { return len(group)%2 != 0 })
 	if odd >= 0 && odd < len(groups)-1 && strings.ContainsAny(text, " \t") {
-		return nil, wrongWord(groups[odd], "has an odd number of digits; add the missing one")
+		return nil, wrongWord(groups[odd], "has an odd number of digits; add or remove one")
 	}
 	return readDigits(strings.Join(groups, ""))
 }

@@ -35,8 +35,11 @@ func locate(err error, source string) error {
 }
 
 func (e *wordError) Error() string {
-	start := indexWord(comment.ReplaceAllStringFunc(e.source, blank), e.word)
-	if start < 0 { // it only looks like a comment
+	start := -1
+	if hasBracket(e.source) { // other text has no comments, and searching for them is slow
+		start = indexWord(comment.ReplaceAllStringFunc(e.source, blank), e.word)
+	}
+	if start < 0 { // it may only look like a comment
 		start = indexWord(e.source, e.word)
 	}
 

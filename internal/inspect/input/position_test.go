@@ -1,11 +1,24 @@
 package input_test
 
 import (
+	"bytes"
 	"strings"
 	"testing"
 
 	"github.com/kgen-go/kgen/internal/inspect/input"
 )
+
+func TestWrappedBase64OfMostlyZerosIsRead(t *testing.T) {
+	want := make([]byte, 60)
+	copy(want[11:], []byte{2, 0, 0, 1, 2, 1, 2})
+	text := "AAAAAAAAAAAAAAACAAABAgEC" + strings.Repeat("A", 52) + "\nAAAA\n" // as the base64 command wraps it
+
+	got, err := input.Read([]byte(text), input.Auto)
+
+	if err != nil || !bytes.Equal(got, want) {
+		t.Errorf("Read(%q) = %x, %v, want %x", text, got, err, want)
+	}
+}
 
 func TestErrorSaysWhereAndWhatToDo(t *testing.T) {
 	const correct = " is not a hex digit; correct or remove it"
@@ -21,11 +34,17 @@ func TestErrorSaysWhereAndWhatToDo(t *testing.T) {
 		"code with comments": {"b := []byte{ // not 0x1g\n\t0x00, 0x1g,\n}", `"g" in line 2, column 11` + correct},
 		"like a comment":     {"00 01 # 02", `"#" in line 1, column 7` + correct},
 		"literal":            {`b"\x00\x2o"`, `"o" in line 1, column 10` + correct},
-		"xxd":                {"00000000: 0000 00l3  ....", `line 1: "l" in column 18 is not a hex digit; correct it`},
-		"hexdump":            {"0000  00 13\n0002  00 0g 67", `line 2: "g" in column 11 is not a hex digit; correct it`},
+		"xxd":                {"00000000: 0000 00l3  ....", `"l" in line 1, column 18 is not a hex digit; correct it`},
+		"hexdump":            {"0000  00 13\n0002  00 0g 67", `"g" in line 2, column 11 is not a hex digit; correct it`},
+		"dump with margins":  {"\n\n  0000  00 1g\n  0002  00 01", `"g" in line 3, column 13`},
+		"dump with any text": {"0000  00 1g  .\u00e9", `"g" in line 1, column 11`},
+		"stream":             {"00000000  00 01\n    00000000  00 1g", `"g" in line 2, column 19`},
+		"hex in quotes":      {"\n \"00 1g\"", `"g" in line 2, column 7` + correct},
+		"escape and text":    {`b"\x00\x2orders"`, `"o" in line 1, column 10` + correct},
+		"cut base64":         {"AAAAFAAAAAkAAAAAAAIGb3JkZ", "not base64: illegal base64 data at input byte 24; copy all of it"},
 		"words":              {"hello, this is not hex", `"h" in line 1, column 1` + correct},
 		"decimal":            {"[10,\n 1o]", `"1o" in line 2, column 2 is not a decimal number from -128 to 255; correct it`},
-		"missing digit":      {"0000 000 0021", `"000" in line 1, column 6 has an odd number of digits; add the missing one`},
+		"missing digit":      {"0000 000 0021", `"000" in line 1, column 6 has an odd number of digits; add or remove one`},
 		"cut within a byte":  {"0000 0021 001", "odd number of digits: 11; copy all of them"},
 	} {
 		t.Run(name, func(t *testing.T) {

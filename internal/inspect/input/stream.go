@@ -1,6 +1,7 @@
 package input
 
 import (
+	"errors"
 	"fmt"
 	"regexp"
 	"strings"
@@ -27,6 +28,9 @@ func readDump(text string) ([]byte, error) {
 		}
 
 		b, err := readSingleDump(strings.Join(lines[from:to], ""))
+		if _, findsItsLine := errors.AsType[*wordError](err); findsItsLine {
+			return nil, err
+		}
 		if err != nil {
 			return nil, fmt.Errorf("in the lines from %d on: %w", from+1, err)
 		}
