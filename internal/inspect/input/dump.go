@@ -53,7 +53,7 @@ func readSingleDump(text string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	data, err := readInAnyBase(lines)
+	data, err := readInAnyBase(text, lines)
 	if err != nil {
 		return nil, err
 	}
@@ -66,11 +66,11 @@ func readSingleDump(text string) ([]byte, error) {
 
 // readInAnyBase tries each base for the offsets. Usually only one fits. If several do, they
 // must give the same bytes. If none does, the error is that of the most common base.
-func readInAnyBase(lines []dumpLine) ([]byte, error) {
+func readInAnyBase(text string, lines []dumpLine) ([]byte, error) {
 	var found []byte
 	var firstErr error
 	for _, base := range offsetBases {
-		switch data, err := readInBase(lines, base); {
+		switch data, err := readInBase(text, lines, base); {
 		case errors.Is(err, errTooManyRepeats):
 			return nil, err // this base may be the right one, so no other can be trusted
 		case err != nil:
@@ -90,6 +90,7 @@ func readInAnyBase(lines []dumpLine) ([]byte, error) {
 
 // A dumpReader collects the bytes of a dump, line by line.
 type dumpReader struct {
+	text    string
 	lines   []dumpLine
 	offsets []uint64 // one for each line; 0 for an asterisk
 
@@ -101,13 +102,13 @@ type dumpReader struct {
 }
 
 // readInBase returns the bytes of a dump whose offsets have the given base.
-func readInBase(lines []dumpLine, base int) ([]byte, error) {
+func readInBase(text string, lines []dumpLine, base int) ([]byte, error) {
 	offsets, err := parseOffsets(lines, base)
 	if err != nil {
 		return nil, err
 	}
 
-	r := &dumpReader{lines: lines, offsets: offsets, widest: usualRow}
+	r := &dumpReader{text: text, lines: lines, offsets: offsets, widest: usualRow}
 	for i, line := range lines {
 		if line.repeat {
 			err = r.expandRepeat(i)
@@ -151,6 +152,15 @@ func (r *dumpReader) errorf(i int, format string, args ...any) error {
 	return fmt.Errorf("line %d: %w", r.lines[i].number, fmt.Errorf(format, args...))
 }
 
+// wrongDigit returns the error for a mistyped group in line i.
+func (r *dumpReader) wrongDigit(i int, group string) error {
+	number := r.lines[i].number
+	line := strings.TrimSpace(strings.SplitN(r.text, "\n", number+1)[number-1])
+	rightDigits := len(group) - len(strings.TrimLeft(group, hexDigits))
+	at := max(indexWord(line, group), 0) + rightDigits
+	return &wordError{word: line, at: at, length: 1, fault: "is not a hex digit; correct it"}
+}
+
 // expandRepeat adds the rows that the asterisk in line i stands for. It needs a row to
 // repeat, and a next offset that is a whole number of such rows ahead.
 func (r *dumpReader) expandRepeat(i int) error {
@@ -186,9 +196,7 @@ func (r *dumpReader) readRow(i int) error {
 	row := splitRow(line.rest, length)
 	switch {
 	case row.mistyped != "":
-		wrong := strings.TrimLeft(row.mistyped, hexDigits)
-		at := max(indexWord(line.whole, row.mistyped), 0) + len(row.mistyped) - len(wrong)
-		return &wordError{word: line.whole, at: at, length: 1, fault: "is not a hex digit; correct it"}
+		return r.wrongDigit(i, row.mistyped)
 	case hasUnknownByteOrder(line, row):
 		return r.errorf(i, "the digits are grouped into words of unknown byte order; use hexdump -C or od -tx1")
 	case exact && len(row.bytes) != length:
