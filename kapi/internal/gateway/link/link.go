@@ -236,7 +236,7 @@ func (due *Due) Version() int16 { return due.version }
 func (due *Due) Size() int { return len(due.frame) }
 
 // Buffer returns the memory of a Pooled response, once Await has succeeded. It is nil if the response is too large for the
-// pool. The decoded bytes fields and unknown tagged fields alias it, but strings do not. The link never releases it.
+// pool. Only the decoded bytes fields alias it. The link never releases it.
 func (due *Due) Buffer() *frames.Buffer { return due.buffer }
 
 // Await decodes the response into resp. If ctx is canceled first, the link discards the response.
