@@ -156,6 +156,11 @@ func TestResultsOfARequest(t *testing.T) {
 		"behind_a_first_failure": {edited("0:0 0:-1", func(rs results) results { rs[0].ErrorCode = failure; return rs }), "0:1", "0:" + refused},
 		"without_numbers":        {func(r *rig) { r.serveWith(failure, "0:0") }, "0:-1", "0:100@100"},
 
+		"gap":                  {func(r *rig) { r.serve("0:0 1:0") }, "0:2 1:1", "0:" + refused + " 1:102@102"},
+		"behind_a_gap":         {func(r *rig) { r.serve("0:0"); r.serve("0:2") }, "0:3", "0:" + refused},
+		"resent_gap":           {func(r *rig) { r.serve("0:0 1:0"); r.serve("0:2") }, "0:2 1:2", "0:102@102 1:" + refused},
+		"resent_gap_elsewhere": {func(r *rig) { r.serve("0:0"); r.serve("0:2"); r.conn = r.server.NewConn() }, "0:2", "0:" + refused},
+
 		"resent":                   {func(r *rig) { r.serve("0:0 1:0") }, "1:0", "1:101@101"},
 		"resent_among_others":      {func(r *rig) { r.serve("1:0") }, "0:0 1:0 2:0", "0:101@101 1:100@100 2:102@102"},
 		"resent_after_a_swap":      {edited("0:0 1:0", func(rs results) results { return results{rs[1], rs[0]} }), "0:0 1:0", "0:100@100 1:101@101"},

@@ -17,7 +17,7 @@ import (
 // that batch, the server repeats the result, which to both sides is a response that arrives late.
 //
 // Unlike Kafka, the server does not assume that it has seen all batches of a producer, or that no two
-// producers have the same ID. So it refuses a gap at most once, and compares checksums too. Whatever it
+// producers have the same ID. So it serves a gap that is resent, and compares checksums too. Whatever it
 // forgets costs at most a duplicate. That is why the backlogs are not part of this table: to forget
 // one of those, or to confuse two producers there, would lose records.
 
@@ -139,7 +139,6 @@ func markRunning(conn uint64, batches []arrivedBatch, verdicts verdictMap) {
 		if b.state == nil {
 			continue
 		}
-		b.state.newest = max(b.state.newest, conn)
 		if b.isRunning = !verdicts.has(b.partition); b.isRunning {
 			b.state.running++
 			b.state.runningOn, b.state.latest = conn, b.batchID
@@ -147,12 +146,21 @@ func markRunning(conn uint64, batches []arrivedBatch, verdicts verdictMap) {
 	}
 }
 
-// finish ends the batches that are running, and keeps the receipts in their outcomes.
+// finish notes which batches have failed, ends those that are running, and keeps the receipts in their outcomes.
 func (t *resendTable) finish(conn uint64, batches []arrivedBatch) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for i := range batches {
-		if b := &batches[i]; b.isRunning {
+		b := &batches[i]
+		switch {
+		case b.state == nil:
+		case !b.outcome.isAcknowledged:
+			b.state.failedOn = conn
+		case b.state.failedOn == conn || !t.hasCounter: // otherwise one owner of an ID could starve the other
+			b.state.failedOn = 0
+		}
+
+		if b.isRunning {
 			b.state.finish()
 			if b.outcome.hasReceipt {
 				b.state.add(storedBatch{b.batchID, b.outcome.receipt}, conn, t.accepted.Load())
@@ -162,8 +170,7 @@ func (t *resendTable) finish(conn uint64, batches []arrivedBatch) {
 }
 
 // restore adds a batch that another node or process has stored. The producer has been there since it last
-// used a connection of this server, so what is stuck in one of those is outdated, and the next batch
-// on any is like the first.
+// used a connection of this server, so what is stuck in one of those is outdated, and so is any failure.
 func (t *resendTable) restore(source batchSource, id batchID, offset int64) {
 	b, accepted := storedBatch{id, receipt{offset: offset, appendTime: -1}}, t.accepted.Load()
 
@@ -174,7 +181,7 @@ func (t *resendTable) restore(source batchSource, id batchID, offset int64) {
 		return
 	}
 	state.add(b, accepted+1, accepted)
-	state.newest = 0
+	state.failedOn = 0
 }
 
 // forget removes the receipts from an offset on, in the partitions that match. A receipt without an offset counts as 0.

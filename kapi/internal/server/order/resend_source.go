@@ -26,7 +26,7 @@ func (b storedBatch) covers(other storedBatch) bool {
 type sourceState struct {
 	stored         []storedBatch // oldest first
 	acknowledgedOn uint64        // the connection of the last one
-	newest         uint64        // the newest connection on which a batch has arrived
+	failedOn       uint64        // the connection on which the latest batch has failed or been refused, or 0
 	fenced         uint64        // the server's newest connection when the last one's epoch got its first receipt
 	isMixed        bool          // the numbers have gone back, so connections may belong to different producers
 
@@ -76,11 +76,11 @@ const (
 	batchMustWait                // a handler may have it, or one that must precede it
 	batchIsResent                // it has a receipt
 	batchIsSuperseded            // it may be stored, but its receipt is gone; or its producer has given it up
-	batchSkipsAhead              // it leaves a gap, and is the first on its connection
+	batchSkipsAhead              // it leaves a gap, and its connection is not that of the latest failure
 )
 
 func (s *sourceState) judge(b *arrivedBatch, conn uint64, idsMayRepeat bool) (batchState, *receipt) {
-	if s.running > 0 && (conn != s.runningOn || !b.follows(&s.latest)) {
+	if s.running > 0 && (conn != s.runningOn || !b.follows(&s.latest) || b.leavesGapAfter(&s.latest)) {
 		return batchMustWait, nil
 	}
 	for i := range s.stored {
@@ -94,11 +94,11 @@ func (s *sourceState) judge(b *arrivedBatch, conn uint64, idsMayRepeat bool) (ba
 
 	switch last := &s.stored[len(s.stored)-1].batchID; {
 	case conn < s.acknowledgedOn && !b.follows(last),
-		conn < s.newest && s.running == 0 && b.leavesGapAfter(last), // its producer is resending the earlier ones
 		conn != s.acknowledgedOn && conn <= s.fenced && b.epoch < last.epoch:
 		return batchIsSuperseded, nil
-	case conn > s.newest && s.running == 0 && b.leavesGapAfter(last):
-		// franz-go can start a connection with a later batch. If another node has those in between, the resend is served.
+	case conn != s.failedOn && s.running == 0 && b.leavesGapAfter(last):
+		// franz-go can start a connection with a later batch, and Java and librdkafka can send one to a new leader.
+		// After this refusal, the connection's backlog decides. So if another node has those in between, the resend is served.
 		return batchSkipsAhead, nil
 	}
 	return batchIsNew, nil

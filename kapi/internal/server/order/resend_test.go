@@ -140,12 +140,22 @@ func TestFateOfABatch(t *testing.T) {
 		"failed":                 {func(s *scene) { s.fail(2, at(0, 0)) }, 3, at(0, 0), "new"},
 		"resend_keeps_receipt":   {func(s *scene) { one(s); s.acknowledge(2, s.run(2, at(0, 0)), 5) }, 2, at(0, 0), "resent {100 9}"},
 
-		"gap":                       {one, 2, at(0, 2), "new"},
+		"gap":                       {one, 2, at(0, 2), "overtakes"},
 		"gap_on_a_new_conn":         {one, 3, at(0, 2), "overtakes"},
-		"gap_on_a_new_conn_again":   {func(s *scene) { one(s); s.fail(3, at(0, 2)) }, 3, at(0, 2), "new"},
-		"gap_on_an_abandoned_conn":  {func(s *scene) { one(s); s.fail(3, at(0, 1)) }, 2, at(0, 2), "superseded"},
+		"gap_on_an_old_conn":        {one, 1, at(0, 2), "overtakes"},
+		"gap_again":                 {func(s *scene) { one(s); s.fail(3, at(0, 2)) }, 3, at(0, 2), "new"},
+		"gap_after_another_failure": {func(s *scene) { one(s); s.fail(3, at(0, 2)); s.fail(2, at(0, 1)) }, 3, at(0, 2), "overtakes"},
+		"gap_after_another_receipt": {func(s *scene) { one(s); s.fail(3, at(0, 3)); s.store(2, at(0, 1)) }, 3, at(0, 3), "overtakes"},
+		"gap_again_after_a_restore": {func(s *scene) { one(s); s.fail(2, at(0, 3)); s.restore(source, at(0, 1), 200) }, 2, at(0, 3), "overtakes"},
+		"gap_of_the_other_owner": {func(s *scene) {
+			s.noteIssued(producerEpoch{7, 0}, false)
+			one(s)
+			s.fail(1, at(0, 500))
+			s.store(2, at(0, 1))
+		}, 1, at(0, 500), "new"},
+		"gap_after_a_resend":        {func(s *scene) { one(s); s.fail(2, at(0, 1)); s.store(2, at(0, 0)) }, 2, at(0, 2), "overtakes"},
+		"gap_after_a_running_one":   {running, 2, at(0, 2), "running"},
 		"gap_behind_a_running_one":  {func(s *scene) { one(s); s.fail(3, at(0, 1)); s.run(2, at(0, 1)) }, 2, at(0, 2), "new"},
-		"old_conn_stays_abandoned":  {func(s *scene) { one(s); s.fail(3, at(0, 1)); s.fail(2, at(0, 1)) }, 2, at(0, 2), "superseded"},
 		"new_epoch_from_0":          {one, 3, at(1, 0), "new"},
 		"new_epoch_from_1":          {one, 3, at(1, 1), "overtakes"},
 		"new_epoch_on_an_old_conn":  {one, 1, at(1, 0), "new"},
@@ -185,7 +195,7 @@ func TestFateOfABatch(t *testing.T) {
 			s.restore(source, at(0, 0), 50)
 		}, 2, at(0, 0), "resent {50 -1}"},
 		"two_owners_go_on":          {mixed, 1, at(0, 501), "new"},
-		"random_ID_has_one_owner":   {wentBack, 1, at(0, 501), "superseded"},
+		"random_ID_has_one_owner":   {wentBack, 1, at(0, 501), "overtakes"},
 		"one_of_two_owners_resends": {mixed, 3, at(0, 500), "resent {600 9}"},
 		"ID_is_issued_twice":        {issued(producerEpoch{7, 0}, false), 2, at(0, 0), "new"},
 		"ID_is_renewed":             {issued(producerEpoch{7, 0}, true), 2, at(0, 0), "resent {100 9}"},
