@@ -25,20 +25,6 @@ import (
 // groupErrorFrom is the first version of OffsetFetch with an error code for the group.
 const groupErrorFrom = 2
 
-// lacksGroupErrorField reports whether m belongs to OffsetFetch, and the version has no error code for the group.
-func lacksGroupErrorField(m kwire.Message, version int16) bool {
-	return version < groupErrorFrom && apis.BelongsTo(m, kafka.KeyOffsetFetch)
-}
-
-// GroupErrorWithoutField returns the error of the group in m, if m is an OffsetFetchResponse
-// in either form and the version has no field for that error. Otherwise it returns None.
-func GroupErrorWithoutField(m kwire.Message, version int16) kerror.Code {
-	if !lacksGroupErrorField(m, version) {
-		return kerror.None
-	}
-	return GroupError(m, version)
-}
-
 // GroupError returns the error of the group in m, if m is an OffsetFetchResponse in either
 // form and the version has a single group. Otherwise it returns None.
 func GroupError(m kwire.Message, version int16) kerror.Code {
@@ -51,22 +37,6 @@ func GroupError(m kwire.Message, version int16) kerror.Code {
 		code = groups.Index(0).FieldByName("ErrorCode")
 	}
 	return kerror.Code(byname.Int(code))
-}
-
-// GroupErrorCarriers counts the partitions that would carry the error of the group in m, an
-// OffsetFetchResponse in either form. It returns 0 for other messages and later versions, and
-// if m cannot be converted to the version.
-func GroupErrorCarriers(m kwire.Message, version int16) (partitions int) {
-	if !lacksGroupErrorField(m, version) {
-		return 0
-	}
-
-	old, err := toLegacyFields(m, version)
-	if err != nil {
-		return 0
-	}
-	byname.ForEach(byname.Body(old), "Topics.Partitions", func(reflect.Value) { partitions++ })
-	return partitions
 }
 
 // WithFailedPartitions returns resp, unless that has a [GroupError]. It then returns a copy in the same
@@ -101,7 +71,10 @@ func WithFailedPartitions(resp, req kwire.Message, version int16) kwire.Message 
 // withGroupErrorInPartitions returns m, which uses the legacy fields, or a copy whose
 // partitions have failed with the error of their group.
 func withGroupErrorInPartitions(m kwire.Message, version int16) kwire.Message {
-	code := GroupErrorWithoutField(m, version)
+	if version >= groupErrorFrom {
+		return m
+	}
+	code := GroupError(m, version)
 	if code == kerror.None {
 		return m
 	}

@@ -53,12 +53,11 @@ func NewRules(key kafka.Key, req, resp kwire.Message) *Rules {
 
 // A Draft is a response on its way to a handler and back.
 type Draft struct {
-	rules    *Rules
-	req      kwire.Message
-	version  int16
-	batches  int     // of Produce before the handler ran
-	lengths  lengths // of the lists of results before the handler ran
-	carriers int     // the result of legacy.GroupErrorCarriers before the handler ran
+	rules   *Rules
+	req     kwire.Message
+	version int16
+	batches int     // of Produce before the handler ran
+	lengths lengths // of the lists of results before the handler ran
 
 	Resp    kwire.Message // for the handler to fill in
 	Mistake error         // of the handler, for Server.Log
@@ -68,7 +67,6 @@ type Draft struct {
 func (h *Rules) Start(req kwire.Message, version int16) (d Draft) {
 	d.rules, d.req, d.version = h, req, version
 	d.Resp, d.batches = h.prefill(req, version)
-	d.carriers = legacy.GroupErrorCarriers(d.Resp, version)
 	h.lists.note(&d.lengths, d.Resp)
 	return d
 }
@@ -84,7 +82,7 @@ func (d *Draft) Finish(handlerErr error, isWithheld bool) (kwire.Message, error)
 	}
 
 	d.Mistake = d.failBatchesWithoutOffset(isWithheld)
-	return d.exposeFailures()
+	return d.rules.exposeFailures(d.req, d.Resp, d.version)
 }
 
 // prefill returns the outline with offsets that promise nothing, and the number of batches in Produce.

@@ -1,6 +1,7 @@
 package respond
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"reflect"
@@ -45,40 +46,29 @@ func (d *Draft) returnedFailure(err error) (kwire.Message, error) {
 	return FailedRequest(filled, req, version, coded.Code)
 }
 
-// exposeFailures returns the response, or a replacement if the client would overlook a code that the handler has set.
-func (d *Draft) exposeFailures() (kwire.Message, error) {
-	h, resp, req, version := d.rules, d.Resp, d.req, d.version
-
-	// Only partitions can carry this code. Take them from the request only if the
-	// handler has removed some, because it may have edited the request too.
-	if code := legacy.GroupErrorWithoutField(resp, version); code != kerror.None {
-		if legacy.GroupErrorCarriers(resp, version) < max(d.carriers, 1) {
-			return FailedRequest(resp, req, version, code)
-		}
-		return resp, nil
-	}
-
-	code := h.codes.TopLevelCode(resp)
-	if code != kerror.None {
-		if items := failedItems(resp, req, version, code); items != nil {
+// exposeFailures returns resp, or a replacement if the client would overlook a code in it.
+func (h *Rules) exposeFailures(req, resp kwire.Message, version int16) (kwire.Message, error) {
+	top := h.codes.TopLevelCode(resp)
+	if top != kerror.None {
+		if items := failedItems(resp, req, version, top); items != nil {
 			return items, nil
 		}
-		showsSuccess := h.codes.SentIn(resp, version).HasSuccess
-		if showsSuccess && h.key == apis.PrivateKey { // if each item failed, the client would repeat those that are done
-			return nil, noPlaceFor(code)
-		}
-		if showsSuccess || h.key == kafka.KeyOffsetFetch {
-			return FailedRequest(resp, req, version, code)
+		if h.key == kafka.KeyOffsetFetch {
+			return FailedRequest(resp, req, version, top)
 		}
 	}
-
 	if h.key == kafka.KeyOffsetFetch || h.key == kafka.KeyDescribeShareGroupOffsets {
 		resp = legacy.WithFailedPartitions(withoutOffsetsOfFailedGroups(resp), req, version)
 	}
-	if code := h.codes.OmittedCode(resp, version); code != kerror.None {
-		return d.omittedFailure(resp, code)
+
+	switch omitted := h.codes.OmittedCode(resp, version); {
+	case omitted == kerror.None:
+		return resp, nil
+	case h.key == apis.PrivateKey && (top == kerror.None || h.codes.SentIn(resp, version).HasSuccess):
+		return h.withTopLevelCode(resp, version, omitted)
+	default:
+		return FailedRequest(resp, req, version, cmp.Or(top, omitted))
 	}
-	return resp, nil
 }
 
 // ExposeOmitted returns resp, or a replacement if it has a code that the version lacks. It is for a response
@@ -87,27 +77,21 @@ func (h *Rules) ExposeOmitted(req, resp kwire.Message, version int16) (kwire.Mes
 	if h.codes.OmittedCode(resp, version) == kerror.None {
 		return resp, nil
 	}
-	d := Draft{rules: h, req: req, version: version, Resp: resp}
-	return d.exposeFailures()
+	return h.exposeFailures(req, resp, version)
 }
 
-// omittedFailure returns the response to a request whose handler has set a code that the version lacks.
-// If that code is for an item of a private API, other items may have succeeded. So the response keeps
-// their results, and needs a top-level code that does not make the client send the request again.
-func (d *Draft) omittedFailure(resp kwire.Message, code kerror.Code) (kwire.Message, error) {
-	isForItem := d.rules.codes.TopLevelCode(resp) == kerror.None
-	if d.rules.key != apis.PrivateKey || !isForItem {
-		return FailedRequest(resp, d.req, d.version, code)
-	}
-
+// withTopLevelCode returns the response of a private API in place of resp, which has a code that the version lacks.
+// Other items may have succeeded. So it keeps their results, and needs a top-level code that causes no resend.
+func (h *Rules) withTopLevelCode(resp kwire.Message, version int16, omitted kerror.Code) (kwire.Message, error) {
+	code := omitted
 	if code.Retriable() || code == kerror.RebootstrapRequired {
 		code = kerror.UnknownServerError
 	}
 
 	failed := byname.ShallowCopy(resp)
 	kreflect.SetErrorCode(failed, code)
-	if d.rules.codes.OmittedCode(failed, d.version) != kerror.None {
-		return nil, noPlaceFor(code)
+	if h.codes.OmittedCode(failed, version) != kerror.None {
+		return nil, noPlaceFor(omitted)
 	}
 	return failed, nil
 }

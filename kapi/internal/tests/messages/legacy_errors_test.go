@@ -67,43 +67,6 @@ func TestGroupErrorCompletesPartialResponse(t *testing.T) {
 		"00000007"+twoOfT+"00000003"+loading+"00000004"+loading)
 }
 
-// A gateway edits a request before it forwards it. The client must get the topics that it named.
-func TestGroupErrorIgnoresEditedRequest(t *testing.T) {
-	const loading = kerror.CoordinatorLoadInProgress
-	type (
-		request  = kafka.OffsetFetchRequest
-		response = kafka.OffsetFetchResponse
-	)
-	failures := map[string]func(*request, *response){
-		"everywhere":   func(req *request, resp *response) { kreflect.Fail(resp, req, 9, loading) },
-		"in the group": func(_ *request, resp *response) { resp.Groups[0].ErrorCode = loading },
-		"in the legacy fields": func(_ *request, resp *response) {
-			*resp = response{ErrorCode: loading, Topics: []kafka.OffsetFetchResponseTopic{{Name: "t"}}}
-			kwire.Add(&resp.Topics[0].Partitions).PartitionIndex = 3
-		},
-	}
-	edits := map[string]func(*request){
-		"renamed":  func(req *request) { req.Groups[0].Topics[0].Name = "tenant.t" },
-		"extended": func(req *request) { kwire.Add(&req.Groups[0].Topics).PartitionIndexes = []int32{0} },
-		"removed":  func(req *request) { req.Groups[0].Topics = nil },
-	}
-
-	for where, fail := range failures {
-		for how, edit := range edits {
-			t.Run(where+" and "+how, func(t *testing.T) {
-				var s kapi.Server
-				kapi.Handle(&s, func(_ *Header, req *request, resp *response) error {
-					fail(req, resp)
-					edit(req)
-					return nil
-				})
-
-				WantAnswer(t, &s, offsetFetchV1, "00000007"+loadingPartition)
-			})
-		}
-	}
-}
-
 func TestGroupErrorInLegacyOnlyPackage(t *testing.T) {
 	var s kapi.Server
 	kapi.Handle(&s, func(_ *Header, _ *someversions.OffsetFetchRequest, resp *someversions.OffsetFetchResponse) error {
