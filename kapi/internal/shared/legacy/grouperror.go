@@ -25,10 +25,15 @@ import (
 // groupErrorFrom is the first version of OffsetFetch with an error code for the group.
 const groupErrorFrom = 2
 
+// hasOneGroup reports whether m belongs to OffsetFetch, and the version has a single group.
+func hasOneGroup(m kwire.Message, version int16) bool {
+	return version < legacyOffsetFetch.before && apis.BelongsTo(m, kafka.KeyOffsetFetch)
+}
+
 // GroupError returns the error of the group in m, if m is an OffsetFetchResponse in either
 // form and the version has a single group. Otherwise it returns None.
 func GroupError(m kwire.Message, version int16) kerror.Code {
-	if version >= legacyOffsetFetch.before || !apis.BelongsTo(m, kafka.KeyOffsetFetch) {
+	if !hasOneGroup(m, version) {
 		return kerror.None
 	}
 
@@ -39,11 +44,10 @@ func GroupError(m kwire.Message, version int16) kerror.Code {
 	return kerror.Code(byname.Int(code))
 }
 
-// WithFailedPartitions returns resp, unless that has a [GroupError]. It then returns a copy in the same
+// WithFailedPartitions returns resp, unless its only group has failed with code. It then returns a copy in the same
 // form, whose topics are those of req, with a failure in each partition.
-func WithFailedPartitions(resp, req kwire.Message, version int16) kwire.Message {
-	code := GroupError(resp, version)
-	if code == kerror.None {
+func WithFailedPartitions(resp, req kwire.Message, version int16, code kerror.Code) kwire.Message {
+	if code == kerror.None || !hasOneGroup(resp, version) {
 		return resp
 	}
 
@@ -53,9 +57,6 @@ func WithFailedPartitions(resp, req kwire.Message, version int16) kwire.Message 
 	}
 
 	oldReq, _ := toLegacyFields(req, version) // it was decoded in this version
-	if code == kerror.UnknownTopicOrPartition && version >= groupErrorFrom {
-		code = kerror.UnknownServerError // aiokafka would take each partition for one without a commit
-	}
 	failed := byname.NewLike(resp)
 	kreflect.Fail(failed, oldReq, version, code)
 	failPartitions(failed, code)
@@ -84,8 +85,11 @@ func withGroupErrorInPartitions(m kwire.Message, version int16) kwire.Message {
 	return m
 }
 
-// failPartitions gives each partition in the legacy fields of m the code, and no commit.
+// failPartitions gives each partition in the legacy fields of m the code of its group, and no commit.
 func failPartitions(m kwire.Message, code kerror.Code) {
+	if code == kerror.UnknownTopicOrPartition {
+		code = kerror.UnknownServerError // aiokafka and kafka-python would take each partition for one without a commit
+	}
 	byname.ForEach(byname.Body(m), "Topics.Partitions", func(p reflect.Value) {
 		byname.SetInt(p.FieldByName("ErrorCode"), int64(code))
 		byname.SetInt(p.FieldByName("CommittedOffset"), -1)

@@ -58,7 +58,7 @@ func (h *Rules) exposeFailures(req, resp kwire.Message, version int16) (kwire.Me
 		}
 	}
 	if h.key == kafka.KeyOffsetFetch || h.key == kafka.KeyDescribeShareGroupOffsets {
-		resp = legacy.WithFailedPartitions(withoutOffsetsOfFailedGroups(resp), req, version)
+		resp = legacy.WithFailedPartitions(withoutOffsetsOfFailedGroups(resp), req, version, legacy.GroupError(resp, version))
 	}
 
 	switch omitted := h.codes.OmittedCode(resp, version); {
@@ -102,7 +102,7 @@ func FailedRequest(filled, req kwire.Message, version int16, code kerror.Code) (
 		return items, nil
 	}
 
-	resp := legacy.WithFailedPartitions(ErrorResponse(filled, req, version, code), req, version)
+	resp := legacy.WithFailedPartitions(ErrorResponse(filled, req, version, code), req, version, code)
 	if !errcodes.TreeOf(resp).SentIn(resp, version).HasFailure {
 		return nil, noPlaceFor(code)
 	}
