@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi/internal/shared/apis"
@@ -57,7 +58,7 @@ func (h *Rules) exposeFailures(req, resp kwire.Message, version int16) (kwire.Me
 			return FailedRequest(resp, req, version, top)
 		}
 	}
-	if h.key == kafka.KeyOffsetFetch || h.key == kafka.KeyDescribeShareGroupOffsets {
+	if h.hasOffsetsOfGroups() {
 		resp = legacy.WithFailedPartitions(withoutOffsetsOfFailedGroups(resp), req, version, legacy.GroupError(resp, version))
 	}
 
@@ -71,13 +72,29 @@ func (h *Rules) exposeFailures(req, resp kwire.Message, version int16) (kwire.Me
 	}
 }
 
-// ExposeOmitted returns resp, or a replacement if it has a code that the version lacks. It is for a response
-// that is complete, but that the program may have edited since. It changes none that a broker has sent.
-func (h *Rules) ExposeOmitted(req, resp kwire.Message, version int16) (kwire.Message, error) {
-	if h.codes.OmittedCode(resp, version) == kerror.None {
-		return resp, nil
+// Edit passes a complete response to f, and applies the rules for a handler if f fails the request or a group.
+// Otherwise the response stays as f leaves it, because its failures may be a broker's.
+func (h *Rules) Edit(req, resp kwire.Message, version int16, f func(kwire.Message) error) (kwire.Message, error) {
+	before := h.decisiveCodes(resp, version)
+	if err := f(resp); err != nil || slices.Equal(h.decisiveCodes(resp, version), before) {
+		return resp, err
 	}
 	return h.exposeFailures(req, resp, version)
+}
+
+// decisiveCodes returns the codes in resp on which exposeFailures acts.
+func (h *Rules) decisiveCodes(resp kwire.Message, version int16) []kerror.Code {
+	codes := []kerror.Code{h.codes.TopLevelCode(resp), h.codes.OmittedCode(resp, version)}
+	if h.hasOffsetsOfGroups() {
+		byname.ForEach(byname.Body(resp), "Groups", func(group reflect.Value) {
+			codes = append(codes, kerror.Code(byname.Int(group.FieldByName("ErrorCode"))))
+		})
+	}
+	return codes
+}
+
+func (h *Rules) hasOffsetsOfGroups() bool {
+	return h.key == kafka.KeyOffsetFetch || h.key == kafka.KeyDescribeShareGroupOffsets
 }
 
 // withTopLevelCode returns the response of a private API in place of resp, which has a code that the version lacks.

@@ -1,7 +1,9 @@
 package gateway_test
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"testing"
 
@@ -86,5 +88,76 @@ func TestGroupThatAfterFailsHasFailedPartitionsInLegacyOffsetFetch(t *testing.T)
 				}
 			}
 		})
+	}
+}
+
+// sarama ignores the code of a group that has offsets.
+func TestGroupThatAfterFailsHasNoOffsets(t *testing.T) {
+	inspect := editing(func(resp *kafka.OffsetFetchResponse) { resp.Groups[0].ErrorCode = kerror.GroupAuthorizationFailed })
+	g := newPipedGateway(t, kapi.Gateway{Inspect: inspect}, outlineAll)
+	want := []string{"group: GROUP_AUTHORIZATION_FAILED", "group: NONE", "blue.plans: 0 NONE", "orders: 0 NONE"}
+
+	for version := int16(8); version <= 9; version++ {
+		if got := fetchOffsets(g, version, "readers", "writers"); !slices.Equal(got, want) {
+			t.Errorf("version %d: got %q, want %q", version, got, want)
+		}
+	}
+}
+
+// sarama ignores the top-level code, and delivers the records beside it.
+func TestFetchThatAfterFailsHasNoRecords(t *testing.T) {
+	const code = kerror.TopicAuthorizationFailed
+	var orders []kafka.FetchRequestTopic
+	kwire.Add(&orders).Topic = "orders"
+	kwire.Add(&orders[0].Partitions)
+
+	for name, c := range map[string]struct {
+		ofBroker, ofAfter kerror.Code
+		topics            []kafka.FetchRequestTopic
+		want              []string
+	}{
+		"failed": {
+			ofAfter: code,
+			topics:  orders,
+			want:    []string{"NONE", `orders: TOPIC_AUTHORIZATION_FAILED ""`},
+		},
+		"only passed on": {
+			ofBroker: code,
+			topics:   orders,
+			want:     []string{"TOPIC_AUTHORIZATION_FAILED", `orders: NONE "secret"`},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inspect := editing(func(resp *kafka.FetchResponse) { resp.ErrorCode = cmp.Or(c.ofAfter, resp.ErrorCode) })
+			g := newPipedGateway(t, kapi.Gateway{Inspect: inspect}, func(*Header, kwire.Message) kwire.Message {
+				resp := &kafka.FetchResponse{ErrorCode: c.ofBroker}
+				topic := kwire.Add(&resp.Responses)
+				topic.Topic = "orders"
+				kwire.Add(&topic.Partitions).Records = []byte("secret")
+				return resp
+			})
+			req, resp := kafka.NewFetchRequest(), kafka.NewFetchResponse()
+			req.Topics = c.topics
+
+			Must(resp, g.call(req, resp, 7))
+
+			got := []string{resp.ErrorCode.String()}
+			for _, topic := range resp.Responses {
+				got = append(got, fmt.Sprintf("%s: %v %q", topic.Topic, topic.Partitions[0].ErrorCode, topic.Partitions[0].Records))
+			}
+			if !slices.Equal(got, c.want) {
+				t.Errorf("got %q, want %q", got, c.want)
+			}
+		})
+	}
+}
+
+// editing returns an Inspect whose after calls edit.
+func editing[R kwire.Message](edit func(R)) func(context.Context, *Header, kwire.Message) (func(kwire.Message) error, error) {
+	return func(context.Context, *Header, kwire.Message) (func(kwire.Message) error, error) {
+		return func(resp kwire.Message) error {
+			edit(resp.(R))
+			return nil
+		}, nil
 	}
 }
