@@ -54,7 +54,8 @@ func (h *Rules) exposeFailures(req, resp kwire.Message, version int16) (kwire.Me
 		if items := failedItems(resp, req, version, top); items != nil {
 			return items, nil
 		}
-		if h.key == kafka.KeyOffsetFetch {
+		// In a session, a Fetch response has records that its request does not name.
+		if _, recordBytes := CompleteFetch(resp); recordBytes > 0 || h.key == kafka.KeyOffsetFetch {
 			return FailedRequest(resp, req, version, top)
 		}
 	}

@@ -121,6 +121,10 @@ func TestFetchThatAfterFailsHasNoRecords(t *testing.T) {
 			topics:  orders,
 			want:    []string{"NONE", `orders: TOPIC_AUTHORIZATION_FAILED ""`},
 		},
+		"failed in a session, without a change": {
+			ofAfter: code,
+			want:    []string{"TOPIC_AUTHORIZATION_FAILED"},
+		},
 		"only passed on": {
 			ofBroker: code,
 			topics:   orders,
