@@ -23,6 +23,7 @@ import (
 //	returns a code                              Kafka's response for a failed request
 //	... or sets it, for all of Fetch, Metadata  the code in each item, which is all that Java and librdkafka read
 //	sets a code that the version lacks          a failed request; in a private API, with the handler's results
+//	... REBOOTSTRAP_REQUIRED in Metadata        the response without it, if that is complete, or a closed connection
 //	fails a group                               no offsets for it, because sarama would read them
 //	... in OffsetFetch before version 8         the code in each partition too, or aiokafka would skip their records
 //	fails anything without a message            null, because Java shows "" instead of the code's own text
@@ -65,6 +66,8 @@ func (h *Rules) exposeFailures(req, resp kwire.Message, version int16) (kwire.Me
 
 	switch omitted := h.codes.OmittedCode(resp, version); {
 	case omitted == kerror.None:
+		return resp, nil
+	case isLostAdvice(req, version, omitted) && describesTopics(resp, req):
 		return resp, nil
 	case h.key == apis.PrivateKey && (top == kerror.None || h.codes.SentIn(resp, version).HasSuccess):
 		return h.withTopLevelCode(resp, version, omitted)
@@ -116,6 +119,9 @@ func (h *Rules) withTopLevelCode(resp kwire.Message, version int16, omitted kerr
 
 // FailedRequest returns the response to a request that has failed as a whole. It has the type of filled.
 func FailedRequest(filled, req kwire.Message, version int16, code kerror.Code) (kwire.Message, error) {
+	if isLostAdvice(req, version, code) {
+		return nil, noPlaceFor(code)
+	}
 	if items := failedItems(filled, req, version, code); items != nil {
 		return items, nil
 	}
@@ -125,6 +131,25 @@ func FailedRequest(filled, req kwire.Message, version int16, code kerror.Code) (
 		return nil, noPlaceFor(code)
 	}
 	return resp, nil
+}
+
+// isLostAdvice reports whether code tells the sender of req to rebootstrap, in a version of Metadata that cannot say so.
+// In the topics, that code would make franz-go fail records, and can stall a consumer of librdkafka.
+func isLostAdvice(req kwire.Message, version int16, code kerror.Code) bool {
+	const rebootstrapFrom = 13
+	return code == kerror.RebootstrapRequired && version < rebootstrapFrom && apis.BelongsTo(req, kafka.KeyMetadata)
+}
+
+// describesTopics reports whether a Metadata response is complete, and not just prefilled.
+func describesTopics(resp, req kwire.Message) bool {
+	isDescribed := func(topic reflect.Value) bool {
+		return byname.IsSet(topic.FieldByName("Partitions")) || byname.IsSet(topic.FieldByName("ErrorCode"))
+	}
+	wantsAll := byname.Field(req, "Topics").IsZero()
+	if wantsAll && !byname.IsSet(byname.Field(resp, "Topics")) {
+		return false
+	}
+	return byname.IsSet(byname.Field(resp, "Brokers")) && byname.Every(byname.Body(resp), "Topics", isDescribed)
 }
 
 func noPlaceFor(code kerror.Code) error {
