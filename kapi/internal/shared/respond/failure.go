@@ -23,7 +23,7 @@ import (
 //	returns a code                              Kafka's response for a failed request
 //	... or sets it, for all of Fetch, Metadata  the code in each item, which is all that Java and librdkafka read
 //	sets a code that the version lacks          a failed request; in a private API, with the handler's results
-//	... REBOOTSTRAP_REQUIRED in Metadata        the response without it, if that is complete, or a closed connection
+//	... REBOOTSTRAP_REQUIRED in Metadata        the response without it, if that is complete, or else ErrLostAdvice
 //	fails a group                               no offsets for it, because sarama would read them
 //	... in OffsetFetch before version 8         the code in each partition too, or aiokafka would skip their records
 //	fails anything without a message            null, because Java shows "" instead of the code's own text
@@ -120,7 +120,7 @@ func (h *Rules) withTopLevelCode(resp kwire.Message, version int16, omitted kerr
 // FailedRequest returns the response to a request that has failed as a whole. It has the type of filled.
 func FailedRequest(filled, req kwire.Message, version int16, code kerror.Code) (kwire.Message, error) {
 	if isLostAdvice(req, version, code) {
-		return nil, noPlaceFor(code)
+		return nil, ErrLostAdvice
 	}
 	if items := failedItems(filled, req, version, code); items != nil {
 		return items, nil
@@ -132,6 +132,9 @@ func FailedRequest(filled, req kwire.Message, version int16, code kerror.Code) (
 	}
 	return resp, nil
 }
+
+// ErrLostAdvice is the error for a response that would have nothing but the code of isLostAdvice.
+var ErrLostAdvice = errors.New("closing the connection, because the version has no place for REBOOTSTRAP_REQUIRED")
 
 // isLostAdvice reports whether code tells the sender of req to rebootstrap, in a version of Metadata that cannot say so.
 // In the topics, that code would make franz-go fail records, and can stall a consumer of librdkafka.
