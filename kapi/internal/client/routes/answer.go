@@ -20,7 +20,8 @@ import (
 //	2 or more  both unknown            the answer wins
 //	2 or more  same                    the route stays until its refresh is due
 //
-// An answer from another cluster always wins.
+// An answer from another cluster always wins. A change of the brokers does not make the refresh
+// due, because a broker with stale metadata often lists other brokers too.
 
 // recordAnswer applies the answer of a lookup, and returns the route to use: the answer, or the
 // cached route if that outranks it.
@@ -57,5 +58,5 @@ func (r *cachedRoute) keep(now time.Time) {
 	if !r.failed && r.isDue(now) {
 		r.refreshAt = now.Add(maxRouteAge)
 	}
-	r.failed = false
+	r.failed, r.suspect = false, false
 }

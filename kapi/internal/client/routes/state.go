@@ -49,9 +49,8 @@ const (
 type cachedRoute struct {
 	Route
 
-	// refreshAt is when the next refresh is due. The zero time, which is always due, is the
-	// mark of markSuspect, so scheduling another refresh also removes that mark.
-	refreshAt time.Time
+	refreshAt time.Time // when the next refresh is due
+	suspect   bool      // it needs one now, but is not therefore old enough to yield to a lower epoch
 
 	failed   bool // it has failed since the last lookup, or that lookup returned an error code
 	failures int  // calls of fail since an answer last replaced it
@@ -62,7 +61,7 @@ func (r *cachedRoute) state(target apis.Target, now time.Time) routeState {
 	switch {
 	case r.failed:
 		return routeFailed
-	case r.refreshAt.IsZero():
+	case r.suspect:
 		return routeSuspect
 	case !r.isDue(now) || !routesAge(target):
 		return routeFresh
@@ -101,13 +100,11 @@ func (r *cachedRoute) claimRefresh(target apis.Target, now time.Time) bool {
 func (r *cachedRoute) postponeRefresh(target apis.Target) {
 	r.unanswered++
 	r.refreshAt = time.Now().Add(refreshPause)
-	if !routesAge(target) {
-		r.markSuspect() // or it would stay fresh after the pause
-	}
+	r.suspect = !routesAge(target) // or it would stay fresh after the pause
 }
 
 // markSuspect makes every call refresh the route, whatever its age.
-func (r *cachedRoute) markSuspect() { r.refreshAt = time.Time{} }
+func (r *cachedRoute) markSuspect() { r.suspect = true }
 
 // fail makes every call wait for a lookup. The route must not be failed already.
 func (r *cachedRoute) fail() {
