@@ -16,7 +16,8 @@
 // refused once and served when it is resent. That is also why the code must be one that producers
 // simply retry: after OUT_OF_ORDER_SEQUENCE_NUMBER for its first batch, librdkafka fails for good.
 //
-// The table in resend.go decides which batches are duplicates.
+// The table in resend.go decides which batches are duplicates. It also refuses a gap that follows no
+// failure on its connection, because the missing batches may still be on their way to a former leader.
 package order
 
 import (

@@ -177,11 +177,11 @@ func (t *resendTable) restore(source batchSource, id batchID, offset int64) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	state := t.sources.touch(source)
+	state.failedOn = 0 // even if the batch is known, because a leader can return before another has stored anything
 	if n := len(state.stored); n > 0 && state.stored[n-1].covers(b) {
 		return
 	}
 	state.add(b, accepted+1, accepted)
-	state.failedOn = 0
 }
 
 // forget removes the receipts from an offset on, in the partitions that match. A receipt without an offset counts as 0.
