@@ -98,19 +98,21 @@ func TestDecodeCopiesStringsThatAliasItsInput(t *testing.T) {
 func TestTopicNameDoesNotRetainOtherData(t *testing.T) {
 	const version = 8
 	commit := func(partitions int) *kafka.OffsetCommitResponse {
-		m := &kafka.OffsetCommitResponse{Topics: []kafka.OffsetCommitResponseTopic{{
+		return &kafka.OffsetCommitResponse{Topics: []kafka.OffsetCommitResponseTopic{{
 			Name:       "orders",
 			Partitions: make([]kafka.OffsetCommitResponsePartition, partitions),
 		}}}
-		m.Topics[0].UnknownTags.Set(7, []byte("aliases the input"))
-		return m
 	}
 
 	t.Run("input", func(t *testing.T) {
-		buffer := append(make([]byte, 0, 1<<20), encode(t, commit(1), version)...)
-		m := new(kafka.OffsetCommitResponse)
+		sent := kafka.NewProduceRequest()
+		topic := kwire.Add(&sent.TopicData)
+		topic.Name = "orders"
+		kwire.Add(&topic.PartitionData).Records = []byte("aliases the input")
+		buffer := append(make([]byte, 0, 1<<20), encode(t, sent, version)...)
+		m := new(kafka.ProduceRequest)
 		decodeInto(t, m, buffer, version)
-		wantCollected(t, weak.Make(&buffer[0]), m.Topics[0].Name)
+		wantCollected(t, weak.Make(&buffer[0]), m.TopicData[0].Name)
 	})
 
 	t.Run("later contents", func(t *testing.T) {

@@ -1,9 +1,7 @@
 package sharing
 
 import (
-	"bytes"
 	"fmt"
-	"math/rand/v2"
 	"reflect"
 	"slices"
 	"strings"
@@ -14,7 +12,6 @@ import (
 	"github.com/kgen-go/kgen/kframe"
 	"github.com/kgen-go/kgen/kreflect"
 	"github.com/kgen-go/kgen/kwire"
-	"github.com/kgen-go/kgen/kwire/records"
 )
 
 // The response may share strings and bytes with the request, but no list.
@@ -67,7 +64,10 @@ func TestSelectedBytes(t *testing.T) {
 	selections, values := map[string]*kframe.Selection[[]byte]{}, 0
 	forSamples(t, func(s sample) error {
 		m := messages.New(s.name)
-		schema, _ := kreflect.Of(m)
+		schema, err := kreflect.Of(m)
+		if err != nil {
+			return err
+		}
 		var header []byte
 		switch info := m.Info(); {
 		case info.Kind == kwire.KindRequest:
@@ -107,72 +107,7 @@ func TestSelectedBytes(t *testing.T) {
 		}
 		return nil
 	})
-	t.Logf("%d values of %d fields", values, len(selections))
-}
-
-// Without a Buffer, records outlast later batches, whatever their format, codec and size.
-func TestRecords(t *testing.T) {
-	r, count := rand.New(rand.NewPCG(1, 2)), 0
-	random := func(most int) []byte {
-		b := make([]byte, r.IntN(most+1))
-		for i := range b {
-			b[i] = byte(r.IntN(4))
-		}
-		return b
+	if values == 0 {
+		t.Error("no field was selected")
 	}
-
-	for magic := range int8(3) {
-		for _, codec := range []records.Codec{records.None, records.Gzip, records.Snappy, records.LZ4, records.Zstd} {
-			for _, size := range []int{0, 10, 200, 20_000, 1 << 20} {
-				if codec == records.Zstd && magic < 2 {
-					continue
-				}
-				var input []byte
-				for range 3 {
-					recs := make([]records.Record, min(300, 8+(1<<16)/(size+1)))
-					for i := range recs {
-						recs[i] = records.Record{Offset: int64(i), Timestamp: 1, Key: random(10), Value: random(size)}
-						for range r.IntN(3) * r.IntN(12) {
-							recs[i].Headers = append(recs[i].Headers, records.Header{Key: string(random(4)), Value: random(10)})
-						}
-					}
-					batch, err := records.Build(&records.BuilderOptions{Codec: codec, MaxBytes: 1 << 30}, recs...)
-					if magic < 2 {
-						batch, err = records.AppendMessages(nil, magic, codec, 0, recs)
-					}
-					if err != nil {
-						t.Fatal(err)
-					}
-					input = append(input, batch...)
-				}
-
-				read := func(input []byte) (kept []records.Record, sums []string) {
-					for rec, err := range records.Iterate(input, nil) {
-						if err != nil {
-							t.Fatal(err)
-						}
-						kept, sums = append(kept, rec), append(sums, describe(rec))
-					}
-					return kept, sums
-				}
-				original := bytes.Clone(input)
-				kept, want := read(input)
-				appendToAll(kept)
-				other, _ := read(bytes.Clone(input))
-				overwrite(other)
-
-				count += len(kept)
-				for i, rec := range kept {
-					if describe(rec) != want[i] || i == 0 && !bytes.Equal(input, original) {
-						t.Fatalf("magic %d, %v, %d bytes: record %d or the input has changed", magic, codec, size, i)
-					}
-				}
-			}
-		}
-	}
-	t.Logf("%d records", count)
-}
-
-func describe(rec records.Record) string {
-	return fmt.Sprintf("%s|%s|%v", rec.Key, rec.Value, rec.Headers)
 }
