@@ -1,6 +1,7 @@
 package broker_test
 
 import (
+	"errors"
 	"testing"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 	"github.com/kgen-go/kgen/examples/fakebroker"
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
+	"github.com/kgen-go/kgen/kerror"
 	"github.com/kgen-go/kgen/kwire"
 	"github.com/kgen-go/kgen/kwire/records"
 )
@@ -78,11 +80,21 @@ func TestFakeBrokerSequences(t *testing.T) {
 	const topic = "faked-sequences"
 	conns := dialBoth(t, topic)
 
-	// A gap is followed by the right batch. A second gap would get the code of kapi.Server.
-	for _, step := range [][2]int32{{0, 0}, {0, 2}, {0, 1}, {0, 2}, {1, 3}, {1, 0}, {1, 1}} {
-		producer := &records.Producer{ID: 1 << 41, Epoch: int16(step[0]), BaseSequence: step[1]}
-		batch := batchOf(t, &records.BuilderOptions{Producer: producer}, 1, 1000)
-		compareResponses(t, conns, 7, produceTo(topic, kwire.UUID{}, 0, batch))
+	for _, step := range []struct {
+		epoch    int16
+		sequence int32
+		isGap    bool
+	}{{0, 0, false}, {0, 2, true}, {0, 1, false}, {0, 2, false}, {1, 3, true}, {1, 0, false}, {1, 1, false}} {
+		producer := &records.Producer{ID: 1 << 41, Epoch: step.epoch, BaseSequence: step.sequence}
+		req := produceTo(topic, kwire.UUID{}, 0, batchOf(t, &records.BuilderOptions{Producer: producer}, 1, 1000))
+
+		if step.isGap { // kapi.Server refuses it once, and only its resend reaches the fake broker's handler
+			resp, err := kapi.DoContext(t.Context(), conns[1], req)
+			if err != nil || !errors.Is(kapi.Err(resp), kerror.NotEnoughReplicas.Err()) {
+				t.Fatalf("%+v: got %v and %v, want NOT_ENOUGH_REPLICAS", step, kapi.Log(resp), err)
+			}
+		}
+		compareResponses(t, conns, 7, req)
 	}
 }
 

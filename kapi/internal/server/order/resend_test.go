@@ -140,13 +140,14 @@ func TestFateOfABatch(t *testing.T) {
 		"failed":                 {func(s *scene) { s.fail(2, at(0, 0)) }, 3, at(0, 0), "new"},
 		"resend_keeps_receipt":   {func(s *scene) { one(s); s.acknowledge(2, s.run(2, at(0, 0)), 5) }, 2, at(0, 0), "resent {100 9}"},
 
-		"gap":                       {one, 2, at(0, 2), "overtakes"},
-		"gap_on_a_new_conn":         {one, 3, at(0, 2), "overtakes"},
-		"gap_on_an_old_conn":        {one, 1, at(0, 2), "overtakes"},
-		"gap_again":                 {func(s *scene) { one(s); s.fail(3, at(0, 2)) }, 3, at(0, 2), "new"},
-		"gap_after_another_failure": {func(s *scene) { one(s); s.fail(3, at(0, 2)); s.fail(2, at(0, 1)) }, 3, at(0, 2), "overtakes"},
-		"gap_after_another_receipt": {func(s *scene) { one(s); s.fail(3, at(0, 3)); s.store(2, at(0, 1)) }, 3, at(0, 3), "overtakes"},
-		"gap_again_after_a_restore": {func(s *scene) { one(s); s.fail(2, at(0, 3)); s.restore(source, at(0, 1), 200) }, 2, at(0, 3), "overtakes"},
+		"gap":                        {one, 2, at(0, 2), "overtakes"},
+		"gap_on_a_new_conn":          {one, 3, at(0, 2), "overtakes"},
+		"gap_on_an_old_conn":         {one, 1, at(0, 2), "overtakes"},
+		"gap_again":                  {func(s *scene) { one(s); s.fail(3, at(0, 2)) }, 3, at(0, 2), "new"},
+		"gap_after_another_failure":  {func(s *scene) { one(s); s.fail(3, at(0, 2)); s.fail(2, at(0, 1)) }, 3, at(0, 2), "overtakes"},
+		"gap_after_another_receipt":  {func(s *scene) { one(s); s.fail(3, at(0, 3)); s.store(2, at(0, 1)) }, 3, at(0, 3), "overtakes"},
+		"gap_again_after_a_restore":  {func(s *scene) { one(s); s.fail(2, at(0, 3)); s.restore(source, at(0, 1), 200) }, 2, at(0, 3), "overtakes"},
+		"gap_again_after_a_takeover": {func(s *scene) { one(s); s.fail(2, at(0, 2)); s.restore(source, at(0, 0), 100) }, 2, at(0, 2), "overtakes"},
 		"gap_of_the_other_owner": {func(s *scene) {
 			s.noteIssued(producerEpoch{7, 0}, false)
 			one(s)

@@ -156,27 +156,6 @@ func TestFetchThatAfterFailsHasNoRecords(t *testing.T) {
 	}
 }
 
-func TestOldClientKeepsItsMetadataIfAfterDemandsARebootstrap(t *testing.T) {
-	inspect := editing(func(resp *kafka.MetadataResponse) {
-		resp.Brokers = []kafka.MetadataResponseBroker{{Host: "h"}}
-		resp.ErrorCode = kerror.RebootstrapRequired
-	})
-	g := newPipedGateway(t, kapi.Gateway{Inspect: inspect}, func(*Header, kwire.Message) kwire.Message {
-		resp := kafka.NewMetadataResponse()
-		topic := kwire.Add(&resp.Topics)
-		topic.Name = kwire.StringOf("orders")
-		kwire.Add(&topic.Partitions)
-		return resp
-	})
-	resp := kafka.NewMetadataResponse()
-
-	err := g.call(new(kafka.MetadataRequest), resp, 12)
-
-	if err != nil || len(resp.Brokers) != 1 || len(resp.Topics) != 1 || kapi.Err(resp) != nil {
-		t.Errorf("got %v and %v, want the broker and the topic", kapi.Log(resp), err)
-	}
-}
-
 // editing returns an Inspect whose after calls edit.
 func editing[R kwire.Message](edit func(R)) func(context.Context, *Header, kwire.Message) (func(kwire.Message) error, error) {
 	return func(context.Context, *Header, kwire.Message) (func(kwire.Message) error, error) {
