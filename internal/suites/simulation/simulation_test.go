@@ -21,9 +21,7 @@ var (
 )
 
 func TestSimulation(t *testing.T) {
-	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1)) // faster, and more often repeatable
-	defer debug.SetGCPercent(debug.SetGCPercent(400))
-	defer poison.Frames.Store(poison.Frames.Swap(true)) // so that a frame which is released too early is a corrupt batch
+	prepareProcess(t)
 	count := cmp.Or(*seeds, 1000)
 	if testing.Short() {
 		count = cmp.Or(*seeds, 20)
@@ -41,6 +39,37 @@ func TestSimulation(t *testing.T) {
 			}
 		})
 	}
+}
+
+// TestRareSeeds runs seeds that have found what the first thousands do not. A change of newPlan gives them other plans.
+func TestRareSeeds(t *testing.T) {
+	prepareProcess(t)
+
+	for name, seed := range map[string]uint64{
+		"a second silence hits the connection of a retry": 4810715,
+		"an isolated former leader lists other brokers":   4810765,
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newPlan(seed).run(t)
+
+			for _, v := range w.violations {
+				t.Errorf("%s: %s\n%s", v.rule, v.line, w.explain(t, v.rule))
+			}
+		})
+	}
+}
+
+// prepareProcess changes settings of the whole process until the test ends.
+func prepareProcess(t *testing.T) {
+	procs := runtime.GOMAXPROCS(1) // faster, and more often repeatable
+	gcPercent := debug.SetGCPercent(400)
+	poisoned := poison.Frames.Swap(true) // so that a frame which is released too early is a corrupt batch
+
+	t.Cleanup(func() {
+		runtime.GOMAXPROCS(procs)
+		debug.SetGCPercent(gcPercent)
+		poison.Frames.Store(poisoned)
+	})
 }
 
 // explain says how to repeat a failure, and tells its story.
