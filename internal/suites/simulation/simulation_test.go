@@ -48,6 +48,7 @@ func TestRareSeeds(t *testing.T) {
 	for name, seed := range map[string]uint64{
 		"a second silence hits the connection of a retry": 4810715,
 		"an isolated former leader lists other brokers":   4810765,
+		"a producer meets a gap long after its election":  4811280,
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newPlan(seed).run(t)

@@ -1,0 +1,62 @@
+package simulation
+
+import (
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/kgen-go/kgen/kerror"
+)
+
+// This file gives the rules made-up histories, because no passing seed shows that a rule excuses too much.
+
+func brokenRules(h history, c *call) (rules []string) {
+	w := &world{history: h}
+	w.checkErrors([]*call{c})
+	for _, v := range w.violations {
+		rules = append(rules, v.rule)
+	}
+	return rules
+}
+
+func TestOnlyALostBatchExcusesALateGap(t *testing.T) {
+	const s = time.Second
+	unexcused := []string{"error without a fault"}
+	for name, test := range map[string]struct {
+		fault   string          // at 10s
+		removed []time.Duration // each copy of batch 7, the last that was acknowledged
+		failed  int
+		want    []string
+	}{
+		"the batch before is lost":   {fault: "unclean election", removed: []time.Duration{10 * s}, failed: 8},
+		"it is still there":          {fault: "unclean election", removed: []time.Duration{never}, failed: 8, want: unexcused},
+		"it has been restored":       {fault: "unclean election", removed: []time.Duration{10 * s, never}, failed: 8, want: unexcused},
+		"the producer has passed it": {fault: "unclean election", removed: []time.Duration{10 * s}, failed: 13, want: unexcused},
+		"its topic is gone":          {fault: "recreate", removed: []time.Duration{10 * s}, failed: 8, want: unexcused},
+	} {
+		t.Run(name, func(t *testing.T) {
+			producer := &actor{name: "pipeliner", timeout: time.Hour}
+			h := history{
+				calls: []*call{{actor: producer, op: "send", id: batchID(producer.name, 7), number: 7, end: 5 * s}},
+				blows: []*blow{{kind: test.fault, start: 10 * s, end: 10 * s}},
+			}
+			for _, removed := range test.removed {
+				h.entries = append(h.entries, &entry{id: batchID(producer.name, 7), removed: removed})
+			}
+			failure := &call{
+				actor: producer,
+				op:    "pipeline",
+				id:    batchID(producer.name, test.failed),
+				start: 70 * s,
+				end:   71 * s,
+				err:   kerror.OutOfOrderSequenceNumber.Err(),
+			}
+
+			got := brokenRules(h, failure)
+
+			if diff := cmp.Diff(test.want, got); diff != "" {
+				t.Errorf("broken rules (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
