@@ -1,6 +1,7 @@
 package simulation
 
 import (
+	"os"
 	"testing"
 	"time"
 
@@ -53,6 +54,36 @@ func TestOnlyALostBatchExcusesALateGap(t *testing.T) {
 			}
 
 			got := brokenRules(h, failure)
+
+			if diff := cmp.Diff(test.want, got); diff != "" {
+				t.Errorf("broken rules (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
+func TestOnlyASecondTimeoutExcusesGivingUp(t *testing.T) {
+	const s = time.Second
+	silence := func(at time.Duration) *blow { return &blow{kind: "silence", start: at, end: at, lingers: true} }
+	unexcused := []string{"gave up after a short fault"}
+	for name, test := range map[string]struct {
+		blows []*blow
+		want  []string
+	}{
+		"a silence after the first timeout": {blows: []*blow{silence(0), silence(41 * s)}},
+		"two silences before it":            {blows: []*blow{silence(0), silence(39 * s)}, want: unexcused},
+		"one silence after a mere delay":    {blows: []*blow{{kind: "throttle", end: 45 * s}, silence(41 * s)}, want: unexcused},
+	} {
+		t.Run(name, func(t *testing.T) {
+			failure := &call{
+				actor: &actor{timeout: time.Hour},
+				op:    "Produce",
+				start: 10 * s,
+				end:   72 * s,
+				err:   os.ErrDeadlineExceeded,
+			}
+
+			got := brokenRules(history{blows: test.blows}, failure)
 
 			if diff := cmp.Diff(test.want, got); diff != "" {
 				t.Errorf("broken rules (-want +got):\n%s", diff)
