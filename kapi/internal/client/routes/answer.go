@@ -18,10 +18,10 @@ import (
 //	any        differ, or one unknown  the answer wins
 //	0 or 1     same, or both unknown   the route stays
 //	2 or more  both unknown            the answer wins
-//	2 or more  same                    the route stays until its refresh is due
+//	2 or more  same                    the route stays until it is old
 //
-// An answer from another cluster always wins. A change of the brokers does not make the refresh
-// due, because a broker with stale metadata often lists other brokers too.
+// An answer from another cluster always wins. A change of the brokers does not make a route old, even
+// if its refresh is then postponed, because a broker with stale metadata often lists other brokers too.
 
 // recordAnswer applies the answer of a lookup, and returns the route to use: the answer, or the
 // cached route if that outranks it.
@@ -36,7 +36,8 @@ func (r *cachedRoute) recordAnswer(answer Route, now time.Time) Route {
 	case answer.Err != nil:
 		r.failed = true // not r.fail, which counts only failures at the route's address
 	default:
-		*r = cachedRoute{Route: answer, refreshAt: now.Add(maxRouteAge)}
+		*r = cachedRoute{Route: answer}
+		r.renew(now)
 	}
 	return answer
 }
@@ -47,7 +48,8 @@ func (r *cachedRoute) outranks(answer Route, now time.Time) bool {
 	answerIsStale := sameTopic && answer.Epoch != NoEpoch && answer.Epoch < r.Epoch
 
 	mayBeRecreated := r.TopicID == kwire.UUID{}
-	yields := r.failedAgain() && (mayBeRecreated || r.isDue(now))
+	isOld := r.isDue(now) && !now.Before(r.agesAt)
+	yields := r.failedAgain() && (mayBeRecreated || isOld)
 	return answerIsStale && !yields
 }
 
@@ -56,7 +58,13 @@ func (r *cachedRoute) keep(now time.Time) {
 	// A refresh that was due has now been done, and must not be repeated by every call. But a
 	// failed route gets no more time, or one that keeps failing would never yield.
 	if !r.failed && r.isDue(now) {
-		r.refreshAt = now.Add(maxRouteAge)
+		r.renew(now)
 	}
 	r.failed, r.suspect = false, false
+}
+
+// renew starts the age of a route anew.
+func (r *cachedRoute) renew(now time.Time) {
+	r.agesAt = now.Add(maxRouteAge)
+	r.refreshAt = r.agesAt
 }

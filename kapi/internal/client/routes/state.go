@@ -50,7 +50,8 @@ type cachedRoute struct {
 	Route
 
 	refreshAt time.Time // when the next refresh is due
-	suspect   bool      // it needs one now, but is not therefore old enough to yield to a lower epoch
+	agesAt    time.Time // maxRouteAge after the last answer; a postponed refresh can be due earlier
+	suspect   bool      // it needs a refresh now, but is not therefore old enough to yield to a lower epoch
 
 	failed   bool // it has failed since the last lookup, or that lookup returned an error code
 	failures int  // calls of fail since an answer last replaced it
