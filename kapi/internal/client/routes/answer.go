@@ -57,7 +57,11 @@ func (r *cachedRoute) outranks(answer Route, now time.Time) bool {
 func (r *cachedRoute) keep(now time.Time) {
 	// A refresh that was due has now been done, and must not be repeated by every call. But a
 	// failed route gets no more time, or one that keeps failing would never yield.
-	if !r.failed && r.isDue(now) {
+	switch {
+	case r.failed || !r.isDue(now):
+	case r.failedAgain():
+		r.refreshAt = r.agesAt
+	default:
 		r.renew(now)
 	}
 	r.failed, r.suspect = false, false

@@ -106,6 +106,7 @@ func TestCache(t *testing.T) {
 		"with IDs, they yield when due":     {script: "a7t fail:a b6t fail:a b6t 5m b6t", want: "?a ?a ?a ?b"},
 		"other brokers do not make it due":  {script: "a7t fail:a suspect b6t fail:a suspect b6t 5m b6t", want: "?a ?a ?a ?b"},
 		"nor does their unanswered refresh": {script: "a7t suspect silence 30s fail:a b6t fail:a b6t 270s b6t", want: "?a ?a ?a ?a ?b"},
+		"nor does that refresh add time":    {script: "a7t fail:a b6t fail:a b6t 4m suspect silence 30s b6t 30s b6t", want: "?a ?a ?a ?a ?a ?b"},
 		"a failed route gets no more time":  {script: "a7t 5m fail:a b6t fail:a b6t", want: "?a ?a ?b"},
 		"an answer clears the failures":     {script: "a7 fail:a a7 fail:a b6", want: "?a ?a ?a"},
 		"an error code counts as none":      {script: "a7 fail:a unknown b6", want: "?a ?error ?a"},
