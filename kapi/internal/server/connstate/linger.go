@@ -26,8 +26,7 @@ func (c *Conn) Linger(lastWasAcks0 bool) {
 		return
 	}
 
-	if conn, canHalfClose := c.conn.(interface{ CloseWrite() error }); canHalfClose {
-		conn.CloseWrite()
+	if isHalfClosed := c.CloseWrite(); isHalfClosed {
 		if wait := c.timeToLinger(lastWasAcks0); wait > 0 {
 			c.discardInput(wait)
 		}
@@ -37,6 +36,15 @@ func (c *Conn) Linger(lastWasAcks0 bool) {
 		defer timer.Stop()
 		c.discardInput(discardTime)
 	}
+}
+
+// CloseWrite tells the client that no response follows, and reports whether the connection has a way to do so.
+func (c *Conn) CloseWrite() bool {
+	conn, canHalfClose := c.conn.(interface{ CloseWrite() error })
+	if canHalfClose {
+		conn.CloseWrite()
+	}
+	return canHalfClose
 }
 
 // timeToLinger shortens the wait for a producer with Acks 0, which may not read, and then keeps

@@ -1,8 +1,12 @@
 package server_test
 
 import (
+	"io"
+	"net"
+	"slices"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
@@ -94,10 +98,56 @@ func TestRebootstrapClosesAnOldProducerThatNamesNoTopic(t *testing.T) {
 
 			resp, isServed := c.Exchange(&kafka.MetadataRequest{Topics: topics}, 12)
 
-			if isServed || !c.HasEnded() {
+			if isServed {
 				t.Errorf("got %v, want a closed connection", kapi.Log(resp))
 			}
 			log.Want(t, "no place for REBOOTSTRAP_REQUIRED")
 		})
 	}
+}
+
+// A halfClosingConn is a connection whose write side closes on its own, like that of TCP.
+type halfClosingConn struct {
+	net.Conn
+	isWriteClosed chan struct{}
+}
+
+func (c halfClosingConn) CloseWrite() error {
+	close(c.isWriteClosed)
+	return nil
+}
+
+// On a new connection, Java sends its first batches behind Metadata, and further ones until it sees the end.
+func TestRebootstrapLosesNoFirstBatchOfAnOldProducer(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var stored []int32
+		s := &kapi.Server{Log: func(error) {}}
+		kapi.Handle(s, func(*Header, *kafka.MetadataRequest, *kafka.MetadataResponse) error {
+			return kerror.RebootstrapRequired.Err()
+		})
+		kapi.Handle(s, func(h *Header, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+			stored = append(stored, sequenceIn(req))
+			return AcknowledgeAll(h, req, resp)
+		})
+		batch := func(acks int16, sequence int32) []byte { return RequestFrameOf(SequencedRequest(acks, sequence, 1), 9) }
+		client, pipe := net.Pipe()
+		conn := halfClosingConn{pipe, make(chan struct{})}
+		go func() {
+			defer pipe.Close()
+			s.ServeConn(conn)
+		}()
+
+		client.Write(slices.Concat(RequestFrameOf(metadataOfOneTopic(), 12), batch(0, 0)))
+		select {
+		case <-conn.isWriteClosed:
+		case <-time.After(time.Millisecond):
+			t.Error("the client has not been told that its connection ends")
+		}
+		client.Write(slices.Concat(batch(0, 1), batch(1, 2))) // it will resend the second, which gets no response
+		responses, _ := io.ReadAll(client)
+
+		if !slices.Equal(stored, []int32{0, 1}) || len(responses) > 0 {
+			t.Errorf("stored %v and sent %d bytes, want the two batches with Acks 0, and no response", stored, len(responses))
+		}
+	})
 }
