@@ -68,8 +68,9 @@ func TestEachReaderGetsAShareOfASlowLink(t *testing.T) {
 		}
 		readers.Wait()
 
-		if slices.Min(counts) < slices.Max(counts)/10 || slices.Max(counts) == 0 {
-			t.Errorf("the readers got %v records, want at least a tenth of the most for each", counts)
+		const atLeast = 60 // a reader that has sunk to one batch for each call gets 20 to 40
+		if slices.Min(counts) < atLeast {
+			t.Errorf("the readers got %v records, want at least %d for each", counts, atLeast)
 		}
 	})
 }
