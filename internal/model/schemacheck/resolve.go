@@ -113,6 +113,7 @@ func (f *fieldSpec) resolve(structs map[*structSpec]*model.Struct) *model.Field 
 // markUnstableResponses finds the responses whose highest version is the unstable version of their request.
 func markUnstableResponses(messages []*messageSpec) {
 	eachPair(messages, func(request, response *messageSpec) {
-		response.requestUnstable = request.unstable.value == "true" && request.valid.High == response.valid.High
+		sharesHighest := !response.valid.Empty() && request.valid.High == response.valid.High
+		response.requestUnstable = request.unstable.value == "true" && sharesHighest
 	})
 }
