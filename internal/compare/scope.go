@@ -69,7 +69,7 @@ func differing(in, was, is model.Versions) model.Versions {
 // encoded at all.
 func inlineVersions(f *model.Field) model.Versions { return structVersions{}.ofField(f) }
 
-// structVersions remembers the versions in which a struct has fields that are encoded in order,
+// structVersions remembers the versions in which a struct has certain fields, such as those encoded in order,
 // because common structs can be reached by exponentially many paths.
 type structVersions map[*model.Struct]model.Versions
 
