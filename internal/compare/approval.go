@@ -9,6 +9,7 @@ package compare
 import (
 	"cmp"
 	"fmt"
+	"iter"
 	"slices"
 	"strings"
 
@@ -19,10 +20,11 @@ import (
 // Objections returns what keeps the list from approving the differences between two sets, or nothing.
 // The lines that the list lacks come last, in one objection. Even if diffs cover only some messages,
 // to must be the whole set, because every line is checked against it.
-func (r *Removals) Objections(from, to *model.Set, diffs []Difference) []string {
+// The past has from and its earlier states, the latest first. It is read only if a version returns.
+func (r *Removals) Objections(from, to *model.Set, diffs []Difference, past iter.Seq[Commit]) []string {
 	a := newApproval(r, from, to)
 
-	objections := a.untrueLines()
+	objections := append(a.untrueLines(), a.objectionsToRestoring(diffs, past)...)
 	var missing []string
 	for _, d := range diffs {
 		if objection := a.objectionTo(d); objection != "" {
@@ -105,7 +107,7 @@ func (a *approval) untrueLines() []string {
 		} else if returned := versions.Intersect(line.versions); !returned.Empty() {
 			objections = append(objections, a.at(line, "%s has %s, which this line lists as removed; "+
 				"start at a later version, because old peers or stored data may have other bytes, "+
-				"or else compare with a commit from before the removal, and then take that off the list", line.name, returned.Phrase()))
+				"or else take that off the list", line.name, returned.Phrase()))
 		}
 	}
 	return objections

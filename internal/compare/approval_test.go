@@ -2,6 +2,7 @@ package compare
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -35,14 +36,19 @@ func setOf(t *testing.T, text string) *model.Set {
 }
 
 // objections returns the objections of a list to the change between two sets, each in the notation of setOf.
+// After semicolons, from has its earlier states, the latest first.
 func objections(t *testing.T, from, to, list string) []string {
 	t.Helper()
 	removals, err := ParseRemovals("list", []byte(list))
 	if err != nil {
 		t.Fatal(err)
 	}
-	old, current := setOf(t, from), setOf(t, to)
-	return removals.Objections(old, current, Sets(old, current))
+	var past []Commit
+	for state := range strings.SplitSeq(from, "; ") {
+		past = append(past, Commit{Hash: state, Set: setOf(t, state)})
+	}
+	old, current := past[0].Set, setOf(t, to)
+	return removals.Objections(old, current, Sets(old, current), slices.Values(past))
 }
 
 func TestListApproves(t *testing.T) {
@@ -59,8 +65,10 @@ func TestListApproves(t *testing.T) {
 		{"API_with_name_of_stored", "Job 1 0-1", "Job 1 1, Job data 0", "JobRequest 0"},
 		{"renamed", "Ping 1 0-1", "Echo 1 1", "Echo 0"},
 		{"unstable_withdrawn", "Ping 1 0-2 unstable", "Ping 1 1", "Ping 0"},
-		{"reverted_removal", "Ping 1 1", "Ping 1 0-1", ""},
-		{"restored_at_later_version", "Ping 1 none", "Ping 1 1", "Ping 0"},
+		{"reverted_removal", "Ping 1 1; Ping 1 0-1", "Ping 1 0-1", ""},
+		{"restored_at_later_version", "Ping 1 none; Ping 1 0", "Ping 1 1", "Ping 0"},
+		{"first_version_of_reserved_key", "Ping 1 none; Watch 2 0", "Ping 1 0", ""},
+		{"unstable_version_returns", "Ping 1 none; Ping 1 0 unstable", "Ping 1 0 unstable", ""},
 		{"key_of_unstable_API", "Ping 1 0 unstable", "Ping 2 0 unstable", ""},
 	}
 	for _, test := range tests {
@@ -116,6 +124,11 @@ func TestListRefuses(t *testing.T) {
 		{"left_unstable", "Ping 1 0-2 unstable", "Ping 1 0-1 unstable", "", "remove latestVersionUnstable"},
 		{"left_unstable_with_removal", "Ping 1 0-2 unstable", "Ping 1 1 unstable", "Ping 0", "remove latestVersionUnstable"},
 
+		{"restored_without_history", "Ping 1 2", "Ping 1 1-2", "", "found no earlier commit with version 1,"},
+		{"restored_without_highest", "Ping 1 none; Ping 1 0-1", "Ping 1 0", "Ping 1", "keep the highest version"},
+		{"restored_below_highest", "Ping 1 none; Ping 1 1; Ping 1 0", "Ping 1 0", "Ping 1", "keep the highest version"},
+		{"restored_as_unstable", "Ping 1 none; Ping 1 0", "Ping 1 0 unstable", "", "remove latestVersionUnstable"},
+
 		{"key_taken", "Ping 1 none", "Purge 1 0", "", "set their validVersions to none"},
 		{"key_freed", "Ping 1 0", "Ping 2 none, Purge 1 0", "Ping 0", "keep the key"},
 		{"key_freed_later", "Ping 1 none", "Ping 2 none, Purge 1 0", "Ping 0", "keep the key"},
@@ -167,7 +180,7 @@ func TestChangedFieldIsRefusedWithARemedy(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			from, to := lease("0-1", count+","+trace), lease("1", test.fields)
 
-			got := list.Objections(from, to, Sets(from, to))
+			got := list.Objections(from, to, Sets(from, to), nil)
 
 			if diff := cmp.Diff([]string{test.want}, got); diff != "" {
 				t.Errorf("objections (-want +got):\n%s", diff)

@@ -1,0 +1,56 @@
+package schemacmd
+
+// This file reads the earlier states of compare's old set, with which -removed checks a version that returns.
+
+import (
+	"fmt"
+	"io"
+	"iter"
+	"slices"
+
+	"github.com/kgen-go/kgen/cmd/internal/base"
+	"github.com/kgen-go/kgen/cmd/internal/load"
+	"github.com/kgen-go/kgen/internal/compare"
+	"github.com/kgen-go/kgen/internal/model"
+	"github.com/kgen-go/kgen/internal/schema"
+	"github.com/kgen-go/kgen/internal/schema/schemaio"
+	"github.com/kgen-go/kgen/internal/text/printable"
+)
+
+// past yields the old set and its earlier states, the latest first, and reads each only on demand.
+// If git fails, past prints the error and yields nothing, so no version can return.
+func (opts *compareOptions) past(stderr io.Writer) iter.Seq[compare.Commit] {
+	return func(yield func(compare.Commit) bool) {
+		var sources base.List
+		_ = sources.Set(opts.sources[0]) // load has accepted it
+		commits, err := schemaio.History(schemaio.ParseSources(slices.Concat(sources, opts.overlays[0])))
+		if err != nil {
+			fmt.Fprintln(stderr, "kgen:", printable.Line(err.Error()))
+			return
+		}
+
+		for _, c := range commits {
+			set, partial := opts.loadEarlier(c.Sources[:len(sources)], c.Sources[len(sources):])
+			if !yield(compare.Commit{Hash: c.Hash, Set: set, Partial: partial}) {
+				return
+			}
+		}
+	}
+}
+
+// loadEarlier returns the sound messages of an earlier state, and whether there may be others.
+// It reports no errors, because nobody can correct that state.
+func (opts *compareOptions) loadEarlier(sources, overlays []schemaio.Source) (set *model.Set, partial bool) {
+	read := load.ReadOptions{Accept: slices.Concat(opts.accept, load.LagRules)}
+	found, err := read.Read(sources, overlays)
+	partial = schema.HasErrors(found.Diagnostics)
+
+	if partial && len(opts.only) > 0 { // a selected message may share its key with another
+		read.Only = opts.only
+		found, err = read.Read(sources, overlays)
+	}
+	if err != nil {
+		return &model.Set{}, true
+	}
+	return found.Set, partial
+}
