@@ -58,6 +58,7 @@ func newGatedReader(t *testing.T, page string) *reader {
 
 	r := newReader(t, newFixtures(t), page)
 	r.prepare("")
+	r.env = append(r.env, "DEFAULT_BRANCH=main")
 	_, steps := parseWorkflow(checkWorkflow(t))
 	r.check(os.WriteFile(filepath.Join(r.module, "../gate.sh"), []byte(strings.Join(steps, "\n")), 0o666))
 	r.check(os.WriteFile(filepath.Join(r.module, "../compare.sh"), []byte(onlyGoAndGit+steps[len(steps)-1]), 0o666))
@@ -88,6 +89,29 @@ func TestCheckWorkflow(t *testing.T) {
 	} {
 		contains(t, "the log of "+branch, r.runGateInClone(branch), want...)
 	}
+}
+
+func TestWorkflowTakesAnyDefaultBranch(t *testing.T) {
+	r := newGatedReader(t, "ci.md")
+	contains(t, "the workflow", checkWorkflow(t), "DEFAULT_BRANCH: ${{ github.event.repository.default_branch }}\n")
+	const name = "team/$(false);x" // the shell must take it as text
+	r.env = append(r.env, "DEFAULT_BRANCH="+name)
+	r.run(branches + `
+		git branch -m main "$DEFAULT_BRANCH"`)
+
+	contains(t, "the log of a compatible branch", r.runGateInClone("compatible"), "the job passes")
+	contains(t, "the log of an incompatible branch", r.runGateInClone("incompatible"), "type uint32, was int32", "the job fails with 1")
+
+	// A push to the default branch is not compared with itself.
+	r.run(`git checkout -q incompatible && git update-ref "refs/remotes/origin/$DEFAULT_BRANCH" HEAD
+		export BEFORE="$(git rev-parse HEAD~2)" GITHUB_BASE_REF= GITHUB_REF="refs/heads/$DEFAULT_BRANCH"
+		sh -e ../compare.sh 2>&1 || echo "the job fails with $?"`)
+	contains(t, "the log of an incompatible push", r.stdout, "type uint32, was int32", "the job fails with 1")
+
+	r.run(`git checkout -q compatible && git update-ref "refs/remotes/origin/$DEFAULT_BRANCH" HEAD
+		export BEFORE="$(git rev-parse HEAD~2)" GITHUB_BASE_REF= GITHUB_REF="refs/heads/$DEFAULT_BRANCH"
+		sh -e ../compare.sh 2>&1`)
+	contains(t, "the log of a compatible push", r.stdout, "Versions: Job 2")
 }
 
 // removals makes a module with two APIs, and branches that drop a version. Most have another change too.
@@ -160,6 +184,52 @@ func TestWorkflowApprovesOnlyTheListedRemoval(t *testing.T) {
 		{"a return", squash + " && git tag -f before && git checkout HEAD~ schemas/Ping*", []string{"removed.txt:1: Ping has version 0", fails}},
 	} {
 		contains(t, "the log of "+push.name, r.compareOnMain(push.script), push.want...)
+	}
+}
+
+// reverts makes a module in which only version 1 of Lease has WaitMs. A branch of two commits drops version 0.
+// The default of WaitMs matters only to that version, so it may change after the removal.
+const reverts = `
+	mkdir schemas && cat >schemas/Lease.json <<-EOF
+	{"type": "data", "name": "Lease", "flexibleVersions": "none",
+	"validVersions": "0-1",
+	"fields": [
+	{"name": "TtlMs", "type": "int32", "versions": "0+"},
+	{"name": "WaitMs", "type": "int32", "versions": "1+", "default": "100"}]}
+	EOF
+	go tool kgen init wire -schemas schemas
+	git init -q -b main && git add -A && git commit -qm 'Add Lease'
+
+	git checkout -qb drop
+	sed 's/"0-1"/"1"/' schemas/Lease.json >../edited && cat ../edited >schemas/Lease.json && git commit -qam 'Drop version 0'
+	echo "Lease 0" >schemas/removed.txt && git add -A && git commit -qm 'List the removal'
+
+	git checkout -q main && git commit -q --allow-empty -m other && git tag before`
+
+func TestWorkflowChecksTheRevertOfARemoval(t *testing.T) {
+	r := newGatedReader(t, "ci.md")
+	r.run(reverts)
+
+	const (
+		startPush     = " && git tag -f before && "
+		changeDefault = `sed 's/"100"/"5000"/' schemas/Lease.json >../edited && cat ../edited >schemas/Lease.json && git commit -qam 'Wait longer'`
+	)
+	for _, landing := range []struct{ name, land, revert string }{
+		{"a merge commit", "git merge -q --no-ff --no-edit origin/drop", "git revert --no-edit -m 1 landed"},
+		{"a squash", "git merge -q --squash origin/drop && git commit -qm 'Only the title'", "git revert --no-edit landed"},
+		{"a rebase", "git reset -q --hard origin/drop && git rebase -q before", "git revert --no-edit landed landed~"},
+	} {
+		land := landing.land + " && git tag landed"
+
+		log := r.compareOnMain(land + startPush + landing.revert)
+		contains(t, "the log of the revert of "+landing.name, log, "Versions: Lease 0", "the job passes")
+
+		log = r.compareOnMain(land + startPush + changeDefault)
+		contains(t, "the log of a new default after "+landing.name, log, "the job passes")
+
+		log = r.compareOnMain(land + " && " + changeDefault + startPush + landing.revert)
+		contains(t, "the log of the late revert of "+landing.name, log,
+			"from before the removal: cannot approve Lease.WaitMs: default 5000, was 100", "the job fails with 1")
 	}
 }
 
