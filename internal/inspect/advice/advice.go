@@ -20,7 +20,6 @@ import (
 	"fmt"
 	"iter"
 	"math"
-	"slices"
 
 	"github.com/kgen-go/kgen/internal/inspect"
 	"github.com/kgen-go/kgen/internal/inspect/datadir"
@@ -81,6 +80,9 @@ const (
 	maxSearches = 32
 	// maxFrame limits a plausible size. It is the default limit of a broker for requests.
 	maxFrame = 100 << 20
+	// nearMiss is how far a size may exceed the length and still outrank a fit of the named message.
+	// Without its last four bytes, a frame with fields of fixed sizes is also a valid header and body.
+	nearMiss = 8
 )
 
 // annotate adds advice to an error from [inspect.Messages].
@@ -93,60 +95,76 @@ func (a *adviser) annotate(err error) error {
 		return a.withBothReadings(err, failed.Stored)
 	}
 
-	clauses := a.adviseOnFailure(failed.Bytes, a.otherReadings(failed))
+	clauses := a.adviseOnFailure(failed.Bytes, a.adviseOnError(failed))
 	if errors.As(err, new(layout.NotInSchemasError)) && a.withoutName() == "" {
 		clauses = append(clauses, a.controls.OtherSchemas) // last, because a wrong reading is more likely
 	}
 	return fmt.Errorf("%w%s", err, introduce("; ", joinAdvice(clauses...)))
 }
 
-// otherReadings returns the settings that may decode the failed bytes.
-func (a *adviser) otherReadings(failed *inspect.Error) string {
-	named := a.hints.Message // by the user, or nil
-
-	switch {
-	case errors.Is(failed, layout.ErrRemoved):
-		tried := allParts
-		if inspect.HasReadableClientID(failed.Bytes, a.hints.Parts) {
-			tried = []layout.Parts{a.hints.Parts} // other parts would fit only by chance
-		}
-		return joinAdvice(a.controls.OlderSchemas, a.asAnyMessage(failed.Bytes, tried))
-
-	case named == nil:
-		return cmp.Or(a.asAnyMessage(failed.Bytes, allParts), a.controls.NameMessage)
-
-	case errors.Is(failed, layout.ErrNoVersion):
-		setVersion := fmt.Sprintf("%s %s (%s)", a.controls.Set, a.controls.Version, named.Valid)
-		return cmp.Or(a.asNamed(failed.Bytes), joinAdvice(setVersion, a.prefixRemark()))
+// adviseOnError returns the advice that depends on the error.
+func (a *adviser) adviseOnError(failed *inspect.Error) string {
+	olderSchemas := ""
+	if errors.Is(failed, layout.ErrRemoved) {
+		olderSchemas = a.controls.OlderSchemas
 	}
-	return a.asNamed(failed.Bytes)
+
+	switch named := a.hints.Message; {
+	case named == nil:
+		return joinAdvice(olderSchemas, cmp.Or(a.asAnyMessage(failed.Bytes), a.controls.NameMessage))
+	case errors.Is(failed, layout.ErrNoVersion) && a.asNamed(failed.Bytes) == "":
+		return joinAdvice(fmt.Sprintf("%s %s (%s)", a.controls.Set, a.controls.Version, named.Valid), a.prefixRemark())
+	}
+	return olderSchemas
 }
 
 // notes returns all advice on the current message, d.
 func (a *adviser) notes(d *layout.Decoded) []string {
-	readings := nonEmpty(a.adviseOn(d), a.prefixNote(d))
-	if d.WellFormed() {
-		return readings
+	switch {
+	case !d.WellFormed():
+		return a.adviseOnFailure(d.Bytes, a.adviseOnRequest(d), a.prefixNote(d))
+	case d.Parts == layout.BodyOnly && !a.hints.HasVersion: // a plain body was a guess
+		also := a.settingsForNamed(d.Bytes, partsWithHeader)
+		return nonEmpty(introduce("the bytes are also valid with ", also), a.prefixNote(d))
 	}
-	return a.adviseOnFailure(d.Bytes, readings...)
+	return nonEmpty(a.adviseOnRequest(d), a.prefixNote(d))
 }
 
-// adviseOnFailure returns all advice on a message that could not be read. Short bytes often fit some
-// message by chance, so its other readings never replace or precede the advice on a cut.
-func (a *adviser) adviseOnFailure(current []byte, readings ...string) []string {
+// adviseOnFailure returns all advice on a message that could not be read, the likeliest first: a fit of the
+// named message, a cut, other messages, other parts, another name. The named message rarely fits by
+// chance, so it precedes a cut. Some other message often does, so those follow it.
+func (a *adviser) adviseOnFailure(current []byte, others ...string) []string {
+	named := a.asNamed(current)
 	if unnamed := a.withoutName(); unnamed != "" {
-		return nonEmpty(a.asNamed(current), unnamed)
+		return nonEmpty(named, unnamed)
 	}
-	return nonEmpty(slices.Concat([]string{a.asCutFrame(current)}, readings, []string{a.withOtherName()})...)
+
+	cut := a.asCutFrame(current)
+	list := []string{named, cut}
+	if missing := layout.ClaimedSize(current) - int64(len(current)); missing <= nearMiss {
+		list = []string{cut, named}
+	}
+
+	list = append(list, others...)
+	if named == "" {
+		list = append(list, a.withOtherParts())
+	}
+	return nonEmpty(append(list, a.withOtherName())...)
+}
+
+// namesFramed reports whether the named message is sent in a frame.
+func (a *adviser) namesFramed() bool {
+	m := a.hints.Message
+	return m != nil && (m.Type == model.Request || m.Type == model.Response)
 }
 
 // mayBeCut reports whether the current message starts with a plausible size that exceeds its length.
 func (a *adviser) mayBeCut(current []byte) bool {
 	var limit int64
-	switch m := a.hints.Message; {
+	switch {
 	case a.hints.Parts == layout.WholeFrame:
 		limit = maxFrame
-	case a.hints.Parts == layout.BodyOnly && (m.Type == model.Request || m.Type == model.Response):
+	case a.hints.Parts == layout.BodyOnly && a.namesFramed():
 		limit = math.MaxUint16 // the user may have named a frame, but a body's first string also reads as a large size
 	}
 
@@ -154,51 +172,24 @@ func (a *adviser) mayBeCut(current []byte) bool {
 	return int64(len(current)) < size && size <= limit && !a.isAfterFault && a.asReframedRequest() == ""
 }
 
-// adviseOn suggests other readings of the current message, d, or returns "".
-func (a *adviser) adviseOn(d *layout.Decoded) string {
-	if a.hints.Message != nil {
-		return a.adviseOnNamed(d)
-	}
-	return a.adviseOnRequest(d)
-}
-
-// adviseOnNamed suggests other parts or versions for the message that the user has named.
-func (a *adviser) adviseOnNamed(d *layout.Decoded) string {
-	switch {
-	case a.exceedsSearchLimit(d):
-		return ""
-	case !d.OK():
-		return a.asNamed(d.Bytes)
-	case d.Parts == layout.BodyOnly && !a.hints.HasVersion:
-		// The user gave only the name, so reading a plain body was a guess.
-		return introduce("the bytes are also valid with ", a.settingsForNamed(d.Bytes, partsWithHeader))
-	}
-	return ""
-}
-
 // adviseOnRequest suggests other messages for bytes that were read without a name, if
 // they make a doubtful request. Each search counts toward maxSearches.
 func (a *adviser) adviseOnRequest(d *layout.Decoded) string {
 	switch {
-	case isCertainRequest(d), a.searches == maxSearches:
+	case a.hints.Message != nil, isCertainRequest(d), a.searches == maxSearches:
 		return ""
-	case a.offset > 0 && a.exceedsSearchLimit(d):
+	case a.offset > 0 && a.offset+len(d.Bytes) > maxSearched:
 		return ""
 	case looksTruncated(d) && !mayBeResponse(d):
 		return a.asReframedRequest() // if it is valid as another message, that is by chance
 	}
 
 	a.searches++
-	found := a.asAnyMessage(d.Bytes, allParts)
-	if found == "" && a.offset == 0 && isLikelyResponse(d) {
+	found := a.asAnyMessage(d.Bytes)
+	if found == "" && a.offset == 0 && (mayBeResponse(d) || !inspect.HasReadableClientID(d.Bytes, d.Parts)) {
 		return a.controls.NameMessage // no search identifies a response that is malformed or too large
 	}
 	return found
-}
-
-// exceedsSearchLimit reports whether the current message, d, ends too far into the input for advice.
-func (a *adviser) exceedsSearchLimit(d *layout.Decoded) bool {
-	return a.offset+len(d.Bytes) > maxSearched
 }
 
 // isCertainRequest reports whether there is no doubt that the bytes of a request are one.
@@ -209,11 +200,6 @@ func isCertainRequest(d *layout.Decoded) bool { return d.WellFormed() && !hasInv
 // read as the client ID, and its number of partitions as Acks, but that is never -1.
 func mayBeResponse(d *layout.Decoded) bool {
 	return d.Message.APIName() == "Produce" && d.Acks() != "-1"
-}
-
-// isLikelyResponse is like mayBeResponse, but also requires that nothing speaks for a request.
-func isLikelyResponse(d *layout.Decoded) bool {
-	return mayBeResponse(d) && !d.WellFormed() && !inspect.HasReadableClientID(d.Bytes, d.Parts)
 }
 
 // hasInvalidAcks reports whether d is a Produce request with Acks that no client sends.

@@ -1,8 +1,6 @@
 package advice
 
 import (
-	"slices"
-
 	"github.com/kgen-go/kgen/internal/inspect/layout"
 	"github.com/kgen-go/kgen/internal/model"
 )
@@ -20,7 +18,7 @@ import (
 
 // The parts to try, in the order in which they are suggested.
 var (
-	allParts        = []layout.Parts{layout.BodyOnly, layout.WholeFrame, layout.WithHeader}
+	allParts        = []layout.Parts{layout.WholeFrame, layout.BodyOnly, layout.WithHeader}
 	partsWithHeader = []layout.Parts{layout.WholeFrame, layout.WithHeader}
 )
 
@@ -70,27 +68,18 @@ type fitGroup struct {
 	tooMany     bool  // more than maxSuggestions messages fit
 }
 
-// searchAll tries every response and request with the tried parts. It returns the groups
-// in the order in which they are suggested.
-func (a *adviser) searchAll(current []byte, tried []layout.Parts) []fitGroup {
-	isOneFrame := layout.ClaimedSize(a.input) == int64(len(a.input))
+// searchAll tries every response and request. It returns the groups in the order in which they are suggested.
+func (a *adviser) searchAll(current []byte) []fitGroup {
+	if layout.ClaimedSize(a.input) == int64(len(a.input)) { // it is one frame, and other parts fit only by chance
+		return []fitGroup{a.searchType(model.Response, layout.WholeFrame, current)}
+	}
 
 	var groups []fitGroup
-	for _, parts := range tried {
-		responses := a.searchType(model.Response, parts, current)
-		if isOneFrame && parts == layout.WholeFrame && responses.tooMany {
-			// It is some response frame, and other parts fit only by chance.
-			return []fitGroup{responses}
-		}
-		groups = append(groups, responses)
+	for _, parts := range allParts {
+		groups = append(groups, a.searchType(model.Response, parts, current))
 	}
-
-	// A request with a header identifies itself, so only plain bodies are left. A frame
-	// is not tried, because it is also a valid body of any message with one bytes field.
-	if !isOneFrame && slices.Contains(tried, layout.BodyOnly) {
-		groups = append(groups, a.searchType(model.Request, layout.BodyOnly, current))
-	}
-	return groups
+	// A request with a header identifies itself, so only plain bodies are left.
+	return append(groups, a.searchType(model.Request, layout.BodyOnly, current))
 }
 
 // searchType tries every message of type t with the given parts, until too many fit.

@@ -1,6 +1,7 @@
 package advice
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -22,6 +23,9 @@ func (a *adviser) settingsFor(message string, f fit) string {
 
 // asNamed returns the advice for input that is valid as the named message with other settings.
 func (a *adviser) asNamed(current []byte) string {
+	if a.hints.Message == nil || a.offset+len(current) > maxSearched {
+		return ""
+	}
 	return introduce("the bytes may be this message with ", a.settingsForNamed(current, allParts))
 }
 
@@ -67,6 +71,23 @@ func (a *adviser) withoutName() string {
 	return ""
 }
 
+// withOtherParts offers the other parts, because no search finds a message that is cut or malformed.
+func (a *adviser) withOtherParts() string {
+	if !a.namesFramed() || a.offset > 0 {
+		return ""
+	}
+
+	starts := []string{layout.BodyOnly: "body", layout.WithHeader: "header", layout.WholeFrame: "size"}
+	var clauses []string
+	for _, parts := range allParts {
+		if parts != a.hints.Parts {
+			setting := cmp.Or(a.controls.Parts[parts], "without "+a.controls.Parts[a.hints.Parts])
+			clauses = append(clauses, fmt.Sprintf("if the bytes start with the %s, try %s", starts[parts], setting))
+		}
+	}
+	return joinAdvice(clauses...)
+}
+
 // withOtherName is like withoutName for input that does not identify itself.
 func (a *adviser) withOtherName() string {
 	if a.hints.Message == nil || a.offset > 0 {
@@ -92,12 +113,12 @@ func (a *adviser) prefixRemark() string {
 	return ""
 }
 
-// asAnyMessage returns advice that lists the requests and responses as which the input is valid with the
-// tried parts. They may fit by chance, or be too many to list, so [Controls.NameMessage] comes before them.
-func (a *adviser) asAnyMessage(current []byte, tried []layout.Parts) string {
-	needsName := a.offset == 0 && a.mayBeCut(current)
+// asAnyMessage returns advice that lists the requests and responses as which the input is valid.
+// They may fit by chance, or be too many to list, so [Controls.NameMessage] comes before them.
+func (a *adviser) asAnyMessage(current []byte) string {
+	needsName := false
 	var found []string
-	for _, group := range a.searchAll(current, tried) {
+	for _, group := range a.searchAll(current) {
 		needsName = needsName || group.tooMany || len(group.fits) > 0
 		found = append(found, a.describeGroup(group))
 	}
