@@ -65,16 +65,19 @@ func readSingleDump(text string) ([]byte, error) {
 }
 
 // readInAnyBase tries each base for the offsets. Usually only one fits. If several do, they
-// must give the same bytes. If none does, the error is that of the most common base.
+// must give the same bytes. If none does, the error is about a wrong digit, or else that of
+// the most common base.
 func readInAnyBase(text string, lines []dumpLine) ([]byte, error) {
 	var found []byte
-	var firstErr error
+	var bestErr error
 	for _, base := range offsetBases {
 		switch data, err := readInBase(text, lines, base); {
 		case errors.Is(err, errTooManyRepeats):
 			return nil, err // this base may be the right one, so no other can be trusted
+		case errors.As(err, new(*wordError)):
+			bestErr = err // a wrong digit is one in every base
 		case err != nil:
-			firstErr = cmp.Or(firstErr, err)
+			bestErr = cmp.Or(bestErr, err)
 		case found != nil && !bytes.Equal(data, found):
 			return nil, errAmbiguousBase
 		default:
@@ -83,7 +86,7 @@ func readInAnyBase(text string, lines []dumpLine) ([]byte, error) {
 	}
 
 	if found == nil {
-		return nil, firstErr
+		return nil, bestErr
 	}
 	return found, nil
 }

@@ -50,7 +50,7 @@ func splitRow(line string, limit int) dumpRow {
 
 // isMistyped reports whether word is a group of bytes, except for one character.
 func isMistyped(word string) bool {
-	return len(word)%2 == 0 && len(strings.Trim(word, hexDigits)) == 1 && !strings.ContainsAny(word, "|>")
+	return len(strings.Trim(word, hexDigits)) == 1 && !strings.ContainsAny(word, "|>")
 }
 
 // cutBytes parses groups of digits with one space between them, up to limit bytes. It

@@ -23,12 +23,13 @@ func readHex(text string) ([]byte, error) {
 	}
 
 	for _, mark := range []string{`\x`, "0x", "0X"} {
-		if strings.Contains(text, mark) {
+		if isMarked(text, mark) {
 			return readMarked(text, mark)
 		}
 	}
+	count := countAny(text, hexDigits) / 2
 	for _, separator := range []string{":", "-", ","} {
-		if strings.Contains(text, separator) {
+		if isSeparatedBy(text, separator, count) {
 			return readSeparated(text, separator)
 		}
 	}
@@ -48,6 +49,24 @@ func readHex(text string) ([]byte, error) {
 	return readDigits(strings.Join(groups, ""))
 }
 
+// isMarked reports whether text has mark more than once, or before its first byte. A single one
+// among the digits is a typo, and must not make all the rest look wrong.
+func isMarked(text, mark string) bool {
+	before, after, found := strings.Cut(text, mark)
+	marksFirstByte := hasBracket(before) || !strings.ContainsAny(before, hexDigits)
+	return found && (marksFirstByte || strings.Contains(after, mark))
+}
+
+// isSeparatedBy reports whether text, which has count bytes, has separator between them for at
+// least every other byte. A rarer one is a typo.
+func isSeparatedBy(text, separator string, count int) bool {
+	if count <= 1 {
+		return strings.Contains(text, separator)
+	}
+	between := strings.TrimSuffix(strings.TrimSpace(text), separator)
+	return 2*strings.Count(between, separator) >= count
+}
+
 // readDigits parses text that has nothing but hexadecimal digits.
 func readDigits(digits string) ([]byte, error) {
 	if len(digits)%2 != 0 {
@@ -62,7 +81,7 @@ func checkDigits(word, mark string) error {
 	if rest == "" {
 		return nil
 	}
-	return &wordError{word: word, at: len(word) - len(rest), length: 1, fault: "is not a hex digit; correct or remove it"}
+	return &wordError{word: word, at: len(word) - len(rest), length: 1, fault: "is not a hex digit; correct it, or paste only the bytes"}
 }
 
 var errMaybeDecimal = errors.New(
@@ -74,15 +93,17 @@ func readSeparated(text, separator string) ([]byte, error) {
 	text = strings.TrimSuffix(text, separator)
 	var dst []byte
 	certain := separator != ","
-	for word := range strings.SplitSeq(text, separator) {
-		word = strings.TrimSpace(word)
+	at := 0
+	for field := range strings.SplitSeq(text, separator) {
+		word := strings.TrimSpace(field)
 		b, err := hex.DecodeString(word)
 		if _, notDecimal := strconv.Atoi(word); separator == "," && len(word) == 1 && notDecimal == nil {
 			return nil, errMaybeDecimal
 		}
 		if err != nil || len(b) != 1 {
-			return nil, cmp.Or(checkDigits(word, ""), wrongWord(word, "is not a byte; write two digits"))
+			return nil, cmp.Or(checkDigits(word, ""), wrongField(text, at, field, "is not a byte; write two digits"))
 		}
+		at += len(field) + len(separator)
 
 		// Decimal numbers have no leading zeros and no letters.
 		certain = certain || word[0] == '0' || strings.Trim(word, "0123456789") != ""
@@ -100,8 +121,11 @@ func readSeparated(text, separator string) ([]byte, error) {
 // braces.
 func readMarked(text, mark string) ([]byte, error) {
 	digits, found := strings.CutPrefix(text, mark)
-	markedOnce := found && len(digits) > 2 && strings.Trim(digits, hexDigits) == ""
+	markedOnce := found && len(digits)-len(strings.TrimLeft(digits, hexDigits)) > 2 && !strings.Contains(digits, mark)
 	if markedOnce && mark != `\x` { // an escape never stands for several bytes
+		if err := checkDigits(text, mark); err != nil {
+			return nil, err
+		}
 		return readDigits(digits)
 	}
 

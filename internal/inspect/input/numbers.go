@@ -58,19 +58,21 @@ func readNumbers(text string) ([]byte, error) {
 
 	inner = replaceCharLiterals(inner, "%d")
 	words := strings.Fields(inner)
-	if strings.Contains(inner, ",") {
+	if count := len(strings.Fields(strings.ReplaceAll(inner, ",", " "))); isSeparatedBy(inner, ",", count) {
 		words = strings.Split(strings.TrimSuffix(strings.TrimSpace(inner), ","), ",")
 	}
 
 	dst := make([]byte, 0, len(words))
 	low, high := 0, 0
-	for _, word := range words {
-		word = strings.TrimSpace(word)
+	at := 0 // of field in inner; it matters only between commas, where a field can be empty
+	for _, field := range words {
+		word := strings.TrimSpace(field)
 		n, err := strconv.Atoi(word)
 		isDecimal := err == nil && strconv.Itoa(n) == word // a leading zero may mean an octal number
 		if !isDecimal || n < -128 || n > 255 {
-			return nil, wrongWord(word, "is not a decimal number from -128 to 255; correct it")
+			return nil, wrongField(strings.TrimSpace(inner), at, field, "is not a decimal number from -128 to 255; correct it")
 		}
+		at += len(field) + 1
 		low, high = min(low, n), max(high, n)
 		dst = append(dst, byte(n))
 	}
