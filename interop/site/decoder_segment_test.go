@@ -3,6 +3,7 @@ package site_test
 import (
 	"encoding/binary"
 	"fmt"
+	"hash/crc32"
 	"os"
 	"path/filepath"
 	"slices"
@@ -21,8 +22,10 @@ func TestDecoderReportsFaultOfSegment(t *testing.T) {
 		batch[at] ^= bit
 		return batch
 	}
-	const inLength, inValue = 9, 100 // positions in a batch
+	const inLength, checksum, inCount, inValue = 9, 17, 60, 100 // positions in a batch
 	size := len(first)
+	miscounted := flipped(second, inCount, 2)
+	binary.BigEndian.PutUint32(miscounted[checksum:], crc32.Checksum(miscounted[checksum+4:], crc32.MakeTable(crc32.Castagnoli)))
 
 	b := open(t)
 	b.decoder(t, "")
@@ -56,6 +59,11 @@ func TestDecoderReportsFaultOfSegment(t *testing.T) {
 			name:    "wrong checksum",
 			segment: [][]byte{first, flipped(second, inValue, 1)},
 			want:    "checksum",
+		},
+		{
+			name:    "wrong number of records",
+			segment: [][]byte{first, miscounted},
+			want:    fmt.Sprintf("batch at byte %d: at byte 0x%04x: want 1 byte, have 0", size, 2*size),
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {

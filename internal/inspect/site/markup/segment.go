@@ -38,7 +38,7 @@ func explainSegment(out *bytes.Buffer, catalog *layout.Catalog, kind datadir.Kin
 			if isShown {
 				end = next
 			}
-			if fault := batchFault(catalog, topic, batch, isShown); fault != "" {
+			if fault := batchFault(catalog, topic, file[:next], int(at), isShown); fault != "" {
 				report(fmt.Sprintf("batch at byte %d: %s", at, fault))
 			}
 			return nil
@@ -69,17 +69,18 @@ func explainSegment(out *bytes.Buffer, catalog *layout.Catalog, kind datadir.Kin
 	return nil
 }
 
-// batchFault returns the first fault of a batch, or "". Records are read only in a batch that
-// is shown, because decompressing a whole segment would freeze the page.
-func batchFault(catalog *layout.Catalog, topic string, batch []byte, isShown bool) string {
-	_, _, checksum, err := layout.ReadBatch(batch)
+// batchFault returns the first fault of the batch file[start:], or "". A fault in its records has the
+// offset that the tree shows. Records are read only in a batch that is shown, because decompressing
+// a whole segment would freeze the page.
+func batchFault(catalog *layout.Catalog, topic string, file []byte, start int, isShown bool) string {
+	_, _, checksum, err := layout.ReadBatch(file[start:])
 	if fault := cmp.Or(err, checksum); fault != nil {
 		return fault.Error()
 	}
 	if !isShown {
 		return ""
 	}
-	if t := catalog.Batches(batch, topic, layout.Options{FaultsOnly: true}); !t.OK() {
+	if t := catalog.BatchesFrom(file, start, topic, layout.Options{FaultsOnly: true}); !t.OK() {
 		return t.Problem()
 	}
 	return ""

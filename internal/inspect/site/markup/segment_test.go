@@ -2,6 +2,7 @@ package markup_test
 
 import (
 	"bytes"
+	"compress/gzip"
 	"encoding/binary"
 	"fmt"
 	"hash/crc32"
@@ -12,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/kgen-go/kgen/internal/inspect/site/markup"
+	"github.com/kgen-go/kgen/kwire/records"
 )
 
 var problemParagraph = regexp.MustCompile(`<p class="problem">(.*)</p>`)
@@ -59,6 +61,46 @@ func TestEachFaultOfASegmentIsReportedOnce(t *testing.T) {
 			}
 			if strings.Contains(page, "truncated") {
 				t.Error("the tree calls a batch truncated, which is harmless in a Fetch response")
+			}
+		})
+	}
+}
+
+func TestFaultInRecordsHasTheOffsetOfTheTree(t *testing.T) {
+	first, err := records.Build(nil, records.Record{Value: []byte("7 bytes")}) // 75 bytes
+	if err != nil {
+		t.Fatal(err)
+	}
+	const header = 61
+	plain := batch(t) // its record has 8 bytes
+	var zipped bytes.Buffer
+	w := gzip.NewWriter(&zipped)
+	w.Write(plain[header:])
+	w.Close()
+
+	for name, test := range map[string]struct {
+		codec   records.Codec
+		records []byte
+		want    int
+	}{
+		"in the file":           {records.None, plain[header:], 75 + header + 8},
+		"in decompressed bytes": {records.Gzip, zipped.Bytes(), 8},
+	} {
+		t.Run(name, func(t *testing.T) {
+			second := slices.Concat(plain[:header], test.records)
+			binary.BigEndian.PutUint32(second[8:], uint32(len(second)-12))
+			second[22], second[60] = byte(test.codec), 3 // it claims three records, but has one
+			binary.BigEndian.PutUint32(second[17:], crc32.Checksum(second[21:], crc32.MakeTable(crc32.Castagnoli)))
+
+			page, problems := segmentProblems(slices.Concat(first, second))
+
+			const reason = "want 1 byte, have 0"
+			want := fmt.Sprintf("at byte 0x%04x: %s", test.want, reason)
+			if len(problems) != 1 || !strings.HasPrefix(problems[0], "batch at byte 75: ") || !strings.HasSuffix(problems[0], want) {
+				t.Errorf("the page has the problems %q, want %q for the batch at byte 75", problems, want)
+			}
+			if inTree := fmt.Sprintf("<strong>at 0x%x: %s</strong>", test.want, reason); !strings.Contains(page, inTree) {
+				t.Errorf("the tree lacks %s", inTree)
 			}
 		})
 	}
