@@ -2,6 +2,7 @@ package site_test
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -115,6 +116,65 @@ func TestDecoderAdvice(t *testing.T) {
 					t.Errorf("correlation ID %d: after the advice, the page says %q and shows %q, want only %s",
 						id, remarks, lines, c.first)
 				}
+			}
+		})
+	}
+	b.checkPages(t)
+}
+
+// metadataBody is a MetadataResponse in version 9, from the tagged fields of its header on.
+const metadataBody = "0000007530020000000105686f737400000002057261636b000a636c7573746572496400000003020000076f726465727301" +
+	"020000000000040000000500000006020000000702000000080200000009000000000a000000000b00"
+
+// Bytes with a fault, or with a number that reads as a size, must also get advice that leads to their true reading.
+func TestDecoderAdviceOnDoubtfulBytes(t *testing.T) {
+	b := open(t)
+	b.decoder(t, "")
+	const request = "00 00 00 13 00 2f 00 00 00 00 00 07 00 02 6d 65 00 01 67 00 00 00 00"
+	metadata := func(pasted, parts string) form {
+		return form{pasted: pasted, message: "MetadataResponse", version: "9", parts: parts}
+	}
+	whole, cut := "00001388"+metadataBody, "00000005"+metadataBody[:len(metadataBody)-20]
+
+	for _, c := range []struct {
+		name         string
+		wrong, right form
+		advice       string // a regular expression
+		first, fault string // after the advice
+	}{
+		{
+			name:   "stray comma",
+			wrong:  form{pasted: request + ",", parts: "frame"},
+			advice: `"," in line 1, column 69, near "00 00 00 00,", is not a hex digit`,
+			right:  form{pasted: request, parts: "frame"},
+			first:  "OffsetDeleteRequest message v0",
+		},
+		{
+			name:   "whole response without its size",
+			wrong:  metadata(whole, "frame"),
+			advice: `^the bytes may be this message with Version 9 and "Input has" set to "header"\n`,
+			right:  metadata(whole, "header"),
+			first:  "MetadataResponse message v9",
+		},
+		{
+			name:   "cut response without its size",
+			wrong:  metadata(cut, "frame"),
+			advice: `if the bytes start with the header, try "Input has" set to "header"`,
+			right:  metadata(cut, "header"),
+			first:  "MetadataResponse message v9",
+			fault:  "at byte 0x0055: want 4 bytes, have 0",
+		},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			advice := b.submit(t, c.wrong)
+			remarks := b.submit(t, c.right)
+
+			if !regexp.MustCompile(c.advice).MatchString(advice) {
+				t.Errorf("the page says %q, want a match for %#q", advice, c.advice)
+			}
+			hasTrueFault := strings.Contains(remarks, c.fault) && (remarks == "") == (c.fault == "")
+			if lines, _ := b.answer(t); !hasTrueFault || len(lines) == 0 || lines[0] != c.first {
+				t.Errorf("after the advice, the page says %q and shows %q, want %s with the fault %q", remarks, lines, c.first, c.fault)
 			}
 		})
 	}
