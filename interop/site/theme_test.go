@@ -75,6 +75,9 @@ func TestThemes(t *testing.T) {
 			checkContrast(t, b, "#mdbook-sidebar a")
 			checkContrast(t, b, ".hljs-addition, .hljs-deletion")
 
+			b.searchManual(t, "tenants")
+			checkContrast(t, b, "#mdbook-searchresults-header")
+
 			b.goTo(t, "protocol/DeleteRecords.html")
 			background := eval[string](t, b, "getComputedStyle(document.body).backgroundColor")
 			if isLight := background == "rgb(255, 255, 255)"; isLight != (c.want == "light") {

@@ -58,6 +58,7 @@ table td, table thead th { padding: 3px 4px; }
 :is(.coal, .navy) .hljs-addition { color: #b5d46a; }
 :is(.coal, .navy) .hljs-deletion { color: #ff8a80; }
 :is(.light, .rust) .hljs-addition { color: #1a6b2e; }
+.searchresults-header { color: var(--fg); }
 `
 
 // marker is the file by which a later run recognizes the site. mdBook copies it from the book.
