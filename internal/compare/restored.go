@@ -27,6 +27,9 @@ type search struct {
 	open    model.Versions // the versions that an earlier commit may have, but no later one has
 	// mayHaveMissed is set if a partial commit lacks the message. That commit may have had the open versions.
 	mayHaveMissed bool
+	// foundStart is set if the message seems to have been added without the open versions, because a sound commit lacks it.
+	// The search goes on, because its schema may have been deleted only for a while.
+	foundStart bool
 }
 
 // unchecked returns the versions of the message that no commit has had so far.
@@ -58,6 +61,9 @@ func (a *approval) objectionsToRestoring(diffs []Difference, past iter.Seq[Commi
 	}
 
 	for _, s := range searches {
+		if s.foundStart {
+			continue
+		}
 		objections = append(objections, printable.Line(fmt.Sprintf(
 			"cannot approve %s: found no earlier commit with %s, whose bytes old peers may know; "+
 				"pass a git revision with its full history as OLD, or check this change yourself",
@@ -92,11 +98,16 @@ func advance(searches []*search, commit Commit) []string {
 	var from, to model.Set
 	open := map[string]model.Versions{} // before this commit, by the name of the message
 	for _, s := range searches {
-		switch old := predecessor(s.message, commit.Set); {
+		old := predecessor(s.message, commit.Set)
+		if old != nil {
+			s.foundStart = false
+		}
+
+		switch {
 		case old == nil && commit.Partial:
 			s.mayHaveMissed = true
 		case old == nil && !s.mayHaveMissed:
-			s.open = model.None // the message was added later, without these versions
+			s.foundStart = true
 		case old != nil && !old.Valid.Intersect(s.open).Empty():
 			from.Messages, to.Messages = append(from.Messages, old), append(to.Messages, s.message)
 			open[s.message.Name] = s.open

@@ -40,7 +40,10 @@ func TestRestoredVersionIsComparedWithThePast(t *testing.T) {
 		{"two_removals", "Ping 0-2 0+", []string{"Ping 2 0+", "Ping 1-2 1+", "Ping 0-1 1+"}, []string{"2"}, 3},
 		{"later_version_was_overridden", "Ping 0-1 0+", []string{"Ping 1 0+", "Ping 0-1 0"}, nil, 2},
 		{"behind_errors", "Ping 0-1 0+", []string{"Ping 1 0+", broken, "Ping 0-1 1+"}, []string{"2"}, 3},
-		{"added_without_the_version", "Ping 0-1 0+", []string{"Ping 1 0+", absent, absent}, nil, 2},
+		{"added_without_the_version", "Ping 0-1 0+", []string{"Ping 1 0+", absent, absent}, nil, 3},
+		{"added_after_errors", "Ping 0-1 0+", []string{"Ping 1 0+", absent, broken, absent}, nil, 4},
+		{"deleted_for_a_while", "Ping 0-1 0+", []string{"Ping none 0+", absent, "Ping 0-1 1+"}, []string{"2"}, 3},
+		{"history_ends_before_a_deletion", "Ping 0-1 0+", []string{"Ping 1 0+", absent, "Ping 1 0+"}, []string{none}, 3},
 		{"only_a_broken_commit_may_have_it", "Ping 0-1 0+", []string{"Ping 1 0+", broken, absent}, []string{none}, 3},
 		{"history_ends", "Ping 0-2 0+", []string{"Ping 2 0+", "Ping 1-2 0+"}, []string{none}, 2},
 	}
