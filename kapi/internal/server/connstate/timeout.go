@@ -73,6 +73,7 @@ func (c *Conn) EndWhenQuiet() {
 		isIdle := !c.receiving.Load() && !c.active && !c.isOverlapping()
 		isQuiet := wasIdle && isIdle && started == c.started
 		wasIdle, started = isIdle, c.started
+		c.draining = c.draining || isQuiet // or RestartIdleTimeout would undo the interruption
 		return !isQuiet
 	})
 }

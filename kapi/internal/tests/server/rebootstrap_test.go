@@ -1,6 +1,7 @@
 package server_test
 
 import (
+	"context"
 	"io"
 	"net"
 	"slices"
@@ -150,4 +151,35 @@ func TestRebootstrapLosesNoFirstBatchOfAnOldProducer(t *testing.T) {
 			t.Errorf("stored %v and sent %d bytes, want the two batches with Acks 0, and no response", stored, len(responses))
 		}
 	})
+}
+
+// A pipe has no CloseWrite, so only its end can tell the client.
+func TestOldClientThatIsSentAwayIsDisconnectedSoon(t *testing.T) {
+	metadata := RequestFrameOf(metadataOfOneTopic(), 12)
+	for name, test := range map[string]struct {
+		next   []byte
+		within time.Duration
+	}{
+		"it asks again":             {next: metadata},
+		"its last request overlaps": {next: RequestFrameOf(SequencedRequest(0, 0, 1), 9), within: 3 * time.Second},
+	} {
+		RunInBubble(t, name, func(t *testing.T) {
+			s := &kapi.Server{IdleTimeout: time.Hour, Log: func(error) {}}
+			kapi.Handle(s, func(*Header, *kafka.MetadataRequest, *kafka.MetadataResponse) error {
+				return kerror.RebootstrapRequired.Err()
+			})
+			handleLater(s, func(context.Context, int32, error) error {
+				time.Sleep(100 * time.Millisecond)
+				return nil
+			})
+			c := NewPipeClient(t, s)
+
+			c.Post(metadata, test.next)
+			time.Sleep(test.within)
+
+			if !c.HasEnded() {
+				t.Errorf("the connection is still open after %v", test.within)
+			}
+		})
+	}
 }
