@@ -30,6 +30,8 @@ type search struct {
 	// foundStart is set if the message seems to have been added without the open versions, because a sound commit lacks it.
 	// The search goes on, because its schema may have been deleted only for a while.
 	foundStart bool
+	// skipped has the versions that lie between those of two commits. Only a commit that the search does not see can have had them.
+	skipped model.Versions
 }
 
 // unchecked returns the versions of the message that no commit has had so far.
@@ -40,9 +42,21 @@ func (s *search) isDone() bool { return s.unchecked().Empty() }
 // pass limits the search to the versions that a state before old may have had. Those
 // are the lower ones, because no change may remove the highest version alone.
 func (s *search) pass(old *model.Message) {
-	if !old.Valid.Empty() {
-		s.open = s.open.Intersect(model.Versions{Low: 0, High: old.Valid.Low - 1})
+	if old.Valid.Empty() {
+		return
 	}
+	if hasPassedHigher := s.open.High < model.MaxVersion; hasPassedHigher && old.Valid.High < s.open.High {
+		s.skipped = s.skipped.Hull(s.unchecked().Intersect(model.Versions{Low: old.Valid.High + 1, High: s.open.High}))
+	}
+	s.open = s.open.Intersect(model.Versions{Low: 0, High: old.Valid.Low - 1})
+}
+
+// missing returns the versions that old peers may know, although the search has found no commit with them.
+func (s *search) missing() model.Versions {
+	if s.foundStart {
+		return s.skipped
+	}
+	return s.skipped.Hull(s.unchecked())
 }
 
 // objectionsToRestoring reads as much of the past as the restored versions need, which is usually nothing.
@@ -53,21 +67,22 @@ func (a *approval) objectionsToRestoring(diffs []Difference, past iter.Seq[Commi
 	}
 
 	var objections []string
+	running := slices.Clone(searches)
 	for commit := range past {
-		objections = append(objections, advance(searches, commit)...)
-		if searches = slices.DeleteFunc(searches, (*search).isDone); len(searches) == 0 {
+		objections = append(objections, advance(running, commit)...)
+		if running = slices.DeleteFunc(running, (*search).isDone); len(running) == 0 {
 			break
 		}
 	}
 
 	for _, s := range searches {
-		if s.foundStart {
+		if s.missing().Empty() {
 			continue
 		}
 		objections = append(objections, printable.Line(fmt.Sprintf(
 			"cannot approve %s: found no earlier commit with %s, whose bytes old peers may know; "+
 				"pass a git revision with its full history as OLD, or check this change yourself",
-			a.listedName(s.message), s.unchecked().Phrase())))
+			a.listedName(s.message), s.missing().Phrase())))
 	}
 	return objections
 }
@@ -85,7 +100,7 @@ func (a *approval) startSearches(diffs []Difference) []*search {
 			continue // version 0 is the new number of a version that the old set has
 		}
 
-		s := &search{message: m, open: model.Versions{Low: 0, High: model.MaxVersion}}
+		s := &search{message: m, open: model.Versions{Low: 0, High: model.MaxVersion}, skipped: model.None}
 		if s.pass(old); !s.isDone() {
 			searches = append(searches, s)
 		}

@@ -22,9 +22,9 @@ func requestOf(t *testing.T, text string) *model.Set {
 
 func TestRestoredVersionIsComparedWithThePast(t *testing.T) {
 	const (
-		broken = "broken" // a commit in which the schema has errors
-		absent = "absent" // a commit without the schema
-		none   = "none"   // blamed if no commit has the version
+		broken = "broken"    // a commit in which the schema has errors
+		absent = "absent"    // a commit without the schema
+		none   = "version 0" // blamed if no commit has that version
 	)
 	tests := []struct {
 		name, to string
@@ -45,6 +45,8 @@ func TestRestoredVersionIsComparedWithThePast(t *testing.T) {
 		{"deleted_for_a_while", "Ping 0-1 0+", []string{"Ping none 0+", absent, "Ping 0-1 1+"}, []string{"2"}, 3},
 		{"history_ends_before_a_deletion", "Ping 0-1 0+", []string{"Ping 1 0+", absent, "Ping 1 0+"}, []string{none}, 3},
 		{"only_a_broken_commit_may_have_it", "Ping 0-1 0+", []string{"Ping 1 0+", broken, absent}, []string{none}, 3},
+		{"history_skips_the_version", "Ping 0-2 0+", []string{"Ping 2 0+", "Ping 0 0+"}, []string{"version 1"}, 2},
+		{"new_version_after_none", "Ping 2 0+", []string{"Ping none 0+", "Ping 0-1 0+"}, nil, 2},
 		{"history_ends", "Ping 0-2 0+", []string{"Ping 2 0+", "Ping 1-2 0+"}, []string{none}, 2},
 	}
 	for _, test := range tests {
@@ -67,8 +69,8 @@ func TestRestoredVersionIsComparedWithThePast(t *testing.T) {
 			var blamed []string
 			for _, objection := range new(Removals).Objections(from, to, Sets(from, to), past) {
 				hash, _, _ := strings.Cut(strings.TrimPrefix(objection, "compared with commit "), ", from before the removal")
-				if strings.Contains(objection, "found no earlier commit with version 0,") {
-					hash = none
+				if _, missing, found := strings.Cut(objection, "found no earlier commit with "); found {
+					hash, _, _ = strings.Cut(missing, ",")
 				}
 				blamed = append(blamed, hash)
 			}
