@@ -47,7 +47,7 @@ func defaultsRows() string {
 	lines := []string{"|---|---|---|---|---|---|"}
 	for i, row := range defaults.Table {
 		if i == 0 || row.Harm != defaults.Table[i-1].Harm {
-			lines = append(lines, fmt.Sprintf("| **%s** | | | | | |", titles[row.Harm]))
+			lines = append(lines, fmt.Sprintf("| *%s* | | | | | |", titles[row.Harm]))
 		}
 
 		vet := "no"

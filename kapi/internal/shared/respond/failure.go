@@ -157,7 +157,7 @@ func describesTopics(resp, req kwire.Message) bool {
 
 func noPlaceFor(code kerror.Code) error {
 	return fmt.Errorf("closing the connection, because the response has no place for %v "+
-		"(in an API of your own, add an ErrorCode to the response, in a new version)", code)
+		"(in a private API, add an ErrorCode to the response, in a new version)", code)
 }
 
 // failedItems returns a response with the code only in its items, or nil if the code belongs at the top level.
