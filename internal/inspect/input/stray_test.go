@@ -67,6 +67,28 @@ func TestErrorPointsAtStrayCharacter(t *testing.T) {
 	}
 }
 
+func TestErrorPointsAtStrayBracketOrQuoteAtTheStart(t *testing.T) {
+	for name, text := range map[string]string{
+		"hex":     "00 00 00 13",
+		"marks":   "0x00 0x00 0x00 0x13",
+		"base64":  "AAAAEwAvAAAAAAAH",
+		"xxd":     "00000000: 0000 0013  ....",
+		"numbers": "[0, 0, 0, 19]",
+		"literal": `b'\x00\x00\x00\x13'`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			for _, stray := range []string{"[", "{", `"`, "'", "|"} {
+				b, err := input.Read([]byte("\n "+stray+text), input.Auto)
+
+				want := fmt.Sprintf("%q in line 2, column 2 is not closed; copy the rest, or remove it if nothing is missing", stray)
+				if err == nil || withoutNeighbors(err) != want {
+					t.Errorf("Read(%q) = %x, %v, want the error %q", stray+text, b, err, want)
+				}
+			}
+		})
+	}
+}
+
 // isValidIn reports whether c can be valid in the notation of text: anything in a string literal, and a comma between numbers.
 func isValidIn(text string, c byte) bool {
 	isList := strings.Contains(text, ",") || strings.HasPrefix(text, "0x") && strings.Contains(text, " ")
