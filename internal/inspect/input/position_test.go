@@ -36,6 +36,22 @@ func TestHexWithCommentsIsNoDumpWithAWrongOffset(t *testing.T) {
 	}
 }
 
+func TestCommentAtTheStartOfALineIsNoWrongOffset(t *testing.T) {
+	for name, text := range map[string]string{
+		"before digits": "00000002  # size (2)\n#0000\n001b",
+		"after digits":  "00000002  # size (2)\n001b# body",
+		"in two lines":  "00000002  /* size (2), to\ndecode it */\n001b",
+	} {
+		t.Run(name, func(t *testing.T) {
+			got, err := input.Read([]byte(text), input.Auto)
+
+			if want := []byte{0, 0, 0, 2, 0, 0x1b}; err != nil || !bytes.Equal(got, want) {
+				t.Errorf("Read(%q) = %x, %v, want %x", text, got, err, want)
+			}
+		})
+	}
+}
+
 func TestBase64WithMarginsIsNoDumpWithAWrongOffset(t *testing.T) {
 	text := strings.Repeat("A", 64) + "  \nAAAAgAAA"
 
