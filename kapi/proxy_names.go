@@ -16,6 +16,10 @@ import (
 // Unlike [kreflect.Visit], Names also finds those in configurations, ACLs, subscriptions and assignments, and the keys
 // in FindCoordinator, which in a response all count as groups. It yields nothing for a topic ID, for a pattern, or for
 // a null list that stands for everything. An ACL's name is yielded as it is, even if it is a prefix or "*".
+//
+// The kind of a field whose name starts with ResourceName comes from the ResourceType field beside
+// it. But if your schema marks that field as a topic, a group or a transactional ID, the mark
+// decides, also for [Gateway.Allow] and [Gateway.Tenant].
 func Names(m kwire.Message, version int16) iter.Seq2[kreflect.Entity, string] {
 	return func(yield func(kreflect.Entity, string) bool) {
 		more := true

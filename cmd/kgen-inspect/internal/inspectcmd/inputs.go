@@ -16,7 +16,8 @@ var InputsTopic = base.Command{
 
 If decode rejects the text as ambiguous, choose a notation with -in. Hex digits that do
 not mix uppercase and lowercase, such as AAAAAAAA, are read as hex unless you pass
--in base64.
+-in base64. Base64 that has only lowercase letters needs that flag too, because such text
+is more often a word.
 
 Decode recognizes a record batch outside a message only as raw bytes, so convert it first
 with "xxd -r -p" or "base64 -d". It accepts the zeros that end a preallocated segment.
