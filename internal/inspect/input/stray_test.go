@@ -89,6 +89,15 @@ func TestErrorPointsAtStrayBracketOrQuoteAtTheStart(t *testing.T) {
 	}
 }
 
+// Without its bracket, the list would be read as hex.
+func TestCutListOfDecimalNumbersHasNoStrayBracket(t *testing.T) {
+	b, err := input.Read([]byte("[10 20 30 40"), input.Auto)
+
+	if err == nil || strings.Contains(err.Error(), "remove it") {
+		t.Errorf("Read() = %x, %v, want an error that does not suggest removing the bracket", b, err)
+	}
+}
+
 // isValidIn reports whether c can be valid in the notation of text: anything in a string literal, and a comma between numbers.
 func isValidIn(text string, c byte) bool {
 	isList := strings.Contains(text, ",") || strings.HasPrefix(text, "0x") && strings.Contains(text, " ")
