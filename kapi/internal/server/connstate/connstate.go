@@ -37,6 +37,7 @@ type Conn struct {
 	started  int64      // the requests that have been handled
 	draining bool       // no further request may start
 	cutShort bool       // draining began during a request
+	isQuiet  bool       // EndWhenQuiet has interrupted the connection, which no new deadline may undo
 }
 
 // New returns the state of a new connection of a server with the given IdleTimeout. isOverlapping reports

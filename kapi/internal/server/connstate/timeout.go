@@ -25,7 +25,7 @@ func (c *Conn) StartIdleTimeout() {
 func (c *Conn) RestartIdleTimeout(from time.Time) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.idleTimeout > 0 && !from.IsZero() && !c.draining && c.conn.SetDeadline(from.Add(c.idleTimeout)) == nil
+	return c.idleTimeout > 0 && !from.IsZero() && !c.draining && !c.isQuiet && c.conn.SetDeadline(from.Add(c.idleTimeout)) == nil
 }
 
 // StartRead limits the wait for the first request, or for the rest of one that has started to arrive.
@@ -71,10 +71,9 @@ func (c *Conn) EndWhenQuiet() {
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		isIdle := !c.receiving.Load() && !c.active && !c.isOverlapping()
-		isQuiet := wasIdle && isIdle && started == c.started
+		c.isQuiet = wasIdle && isIdle && started == c.started
 		wasIdle, started = isIdle, c.started
-		c.draining = c.draining || isQuiet // or RestartIdleTimeout would undo the interruption
-		return !isQuiet
+		return !c.isQuiet
 	})
 }
 

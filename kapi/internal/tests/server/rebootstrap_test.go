@@ -4,6 +4,7 @@ import (
 	"context"
 	"io"
 	"net"
+	"os"
 	"slices"
 	"testing"
 	"testing/synctest"
@@ -179,6 +180,53 @@ func TestOldClientThatIsSentAwayIsDisconnectedSoon(t *testing.T) {
 
 			if !c.HasEnded() {
 				t.Errorf("the connection is still open after %v", test.within)
+			}
+		})
+	}
+}
+
+// A connWithoutDeadlines cannot be interrupted.
+type connWithoutDeadlines struct{ net.Conn }
+
+func (connWithoutDeadlines) SetDeadline(time.Time) error { return os.ErrNoDeadline }
+
+// Without CloseWrite, the producer does not learn that it has been sent away.
+func TestOldProducerThatCannotBeToldLosesNoBatch(t *testing.T) {
+	metadata, batch := RequestFrameOf(metadataOfOneTopic(), 12), RequestFrameOf(SequencedRequest(0, 0, 1), 9)
+	for name, test := range map[string]struct {
+		writes [][]byte
+		pause  time.Duration // after each
+		want   int
+	}{
+		"behind two requests":      {writes: [][]byte{slices.Concat(metadata, metadata, batch)}, want: 1},
+		"around a further request": {writes: [][]byte{metadata, batch, metadata, batch}, want: 2},
+		"after a silence":          {writes: [][]byte{metadata, batch}, pause: time.Minute, want: 1},
+	} {
+		RunInBubble(t, name, func(t *testing.T) {
+			stored := 0
+			s := &kapi.Server{Log: func(error) {}}
+			kapi.Handle(s, func(*Header, *kafka.MetadataRequest, *kafka.MetadataResponse) error {
+				return kerror.RebootstrapRequired.Err()
+			})
+			kapi.Handle(s, func(*Header, *kafka.ProduceRequest, *kafka.ProduceResponse) error {
+				stored++
+				return nil
+			})
+			client, conn := net.Pipe()
+			go func() {
+				defer client.Close()
+				for _, data := range test.writes {
+					client.Write(data)
+					time.Sleep(test.pause)
+				}
+			}()
+
+			s.ServeConn(connWithoutDeadlines{conn})
+			conn.Close()
+			time.Sleep(time.Hour)
+
+			if stored != test.want {
+				t.Errorf("stored %d batches, want %d", stored, test.want)
 			}
 		})
 	}
