@@ -98,6 +98,17 @@ func TestCutListOfDecimalNumbersHasNoStrayBracket(t *testing.T) {
 	}
 }
 
+// Without its quote, the literal would be read as hex, and lose the byte that is printed as a space.
+func TestCutLiteralWithASpaceHasNoStrayQuote(t *testing.T) {
+	for _, quote := range []string{`"`, "'"} {
+		b, err := input.Read([]byte(quote+`\x00\x00 \x00\x12`), input.Auto)
+
+		if err == nil || strings.Contains(err.Error(), "remove it") {
+			t.Errorf("Read() = %x, %v, want an error that does not suggest removing %s", b, err, quote)
+		}
+	}
+}
+
 // isValidIn reports whether c can be valid in the notation of text: anything in a string literal, and a comma between numbers.
 func isValidIn(text string, c byte) bool {
 	isList := strings.Contains(text, ",") || strings.HasPrefix(text, "0x") && strings.Contains(text, " ")
