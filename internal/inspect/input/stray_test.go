@@ -98,13 +98,13 @@ func TestCutListOfDecimalNumbersHasNoStrayBracket(t *testing.T) {
 	}
 }
 
-// Without its quote, the literal would be read as hex, and lose the byte that is printed as a space.
-func TestCutLiteralWithASpaceHasNoStrayQuote(t *testing.T) {
-	for _, quote := range []string{`"`, "'"} {
-		b, err := input.Read([]byte(quote+`\x00\x00 \x00\x12`), input.Auto)
+// Without its first character, each would be read as hex, which skips spaces and has other digits.
+func TestCutCharactersHaveNoStrayOpener(t *testing.T) {
+	for _, text := range []string{`"\x00\x00 \x00\x12`, `'\x00\x00 \x00\x12`, `"\x00\x12 ` + "\n", `['1' '2' '3' '4'`} {
+		b, err := input.Read([]byte(text), input.Auto)
 
 		if err == nil || strings.Contains(err.Error(), "remove it") {
-			t.Errorf("Read() = %x, %v, want an error that does not suggest removing %s", b, err, quote)
+			t.Errorf("Read(%q) = %x, %v, want an error that does not suggest removing the first character", text, b, err)
 		}
 	}
 }
