@@ -49,6 +49,7 @@ type approval struct {
 	linesOf     map[string][]removal      // by listed name, with the oldest versions first
 	old, new    map[string]*model.Message // by name
 	oldVersions setVersions
+	newVersions setVersions
 }
 
 func newApproval(r *Removals, from, to *model.Set) *approval {
@@ -64,6 +65,7 @@ func newApproval(r *Removals, from, to *model.Set) *approval {
 		old:         messagesByName(from),
 		new:         messagesByName(to),
 		oldVersions: versionsOf(from),
+		newVersions: versionsOf(to),
 	}
 }
 

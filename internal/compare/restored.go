@@ -16,20 +16,14 @@ import (
 
 // A Commit is the old set, or an earlier state of it.
 type Commit struct {
-	Hash    string
-	Set     *model.Set
-	Partial bool // Set lacks the schemas that have errors or cannot be read
+	Hash string
+	Set  *model.Set // without the schemas that have errors or cannot be read
 }
 
 // A search looks back through the commits for the versions of one message.
 type search struct {
 	message *model.Message // in the new set
 	open    model.Versions // the versions that an earlier commit may have, but no later one has
-	// mayHaveMissed is set if a partial commit lacks the message. That commit may have had the open versions.
-	mayHaveMissed bool
-	// foundStart is set if the message seems to have been added without the open versions, because a sound commit lacks it.
-	// The search goes on, because its schema may have been deleted only for a while.
-	foundStart bool
 	// skipped has the versions that lie between those of two commits. Only a commit that the search does not see can have had them.
 	skipped model.Versions
 }
@@ -52,12 +46,8 @@ func (s *search) pass(old *model.Message) {
 }
 
 // missing returns the versions that old peers may know, although the search has found no commit with them.
-func (s *search) missing() model.Versions {
-	if s.foundStart {
-		return s.skipped
-	}
-	return s.skipped.Hull(s.unchecked())
-}
+// A commit without the message proves nothing, because its schema may have been elsewhere or on another branch.
+func (s *search) missing() model.Versions { return s.skipped.Hull(s.unchecked()) }
 
 // objectionsToRestoring reads as much of the past as the restored versions need, which is usually nothing.
 func (a *approval) objectionsToRestoring(diffs []Difference, past iter.Seq[Commit]) []string {
@@ -76,13 +66,15 @@ func (a *approval) objectionsToRestoring(diffs []Difference, past iter.Seq[Commi
 	}
 
 	for _, s := range searches {
-		if s.missing().Empty() {
+		// A header of one's own may start below the built-in one that it replaces, at a version that no message uses.
+		missing := s.missing().Intersect(a.newVersions.used(s.message))
+		if missing.Empty() {
 			continue
 		}
 		objections = append(objections, printable.Line(fmt.Sprintf(
 			"cannot approve %s: found no earlier commit with %s, whose bytes old peers may know; "+
 				"pass a git revision with its full history as OLD, or check this change yourself",
-			a.listedName(s.message), s.missing().Phrase())))
+			a.listedName(s.message), missing.Phrase())))
 	}
 	return objections
 }
@@ -114,16 +106,7 @@ func advance(searches []*search, commit Commit) []string {
 	open := map[string]model.Versions{} // before this commit, by the name of the message
 	for _, s := range searches {
 		old := predecessor(s.message, commit.Set)
-		if old != nil {
-			s.foundStart = false
-		}
-
-		switch {
-		case old == nil && commit.Partial:
-			s.mayHaveMissed = true
-		case old == nil && !s.mayHaveMissed:
-			s.foundStart = true
-		case old != nil && !old.Valid.Intersect(s.open).Empty():
+		if old != nil && !old.Valid.Intersect(s.open).Empty() {
 			from.Messages, to.Messages = append(from.Messages, old), append(to.Messages, s.message)
 			open[s.message.Name] = s.open
 			s.pass(old)

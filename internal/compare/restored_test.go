@@ -22,8 +22,7 @@ func requestOf(t *testing.T, text string) *model.Set {
 
 func TestRestoredVersionIsComparedWithThePast(t *testing.T) {
 	const (
-		broken = "broken"    // a commit in which the schema has errors
-		absent = "absent"    // a commit without the schema
+		absent = "absent"    // a commit without the schema, or in which it has errors
 		none   = "version 0" // blamed if no commit has that version
 	)
 	tests := []struct {
@@ -39,12 +38,10 @@ func TestRestoredVersionIsComparedWithThePast(t *testing.T) {
 		{"renamed_while_removed", "Echo 0-1 0+", []string{"Echo none 0+", "Ping none 0+", "Ping 0-1 1+"}, []string{"2"}, 3},
 		{"two_removals", "Ping 0-2 0+", []string{"Ping 2 0+", "Ping 1-2 1+", "Ping 0-1 1+"}, []string{"2"}, 3},
 		{"later_version_was_overridden", "Ping 0-1 0+", []string{"Ping 1 0+", "Ping 0-1 0"}, nil, 2},
-		{"behind_errors", "Ping 0-1 0+", []string{"Ping 1 0+", broken, "Ping 0-1 1+"}, []string{"2"}, 3},
-		{"added_without_the_version", "Ping 0-1 0+", []string{"Ping 1 0+", absent, absent}, nil, 3},
-		{"added_after_errors", "Ping 0-1 0+", []string{"Ping 1 0+", absent, broken, absent}, nil, 4},
+		{"behind_errors", "Ping 0-1 0+", []string{"Ping 1 0+", absent, "Ping 0-1 1+"}, []string{"2"}, 3},
+		{"added_without_the_version", "Ping 0-1 0+", []string{"Ping 1 0+", absent, absent}, []string{none}, 3},
+		{"added_without_any_version", "Ping 0 0+", []string{"Ping none 0+", absent}, []string{none}, 2},
 		{"deleted_for_a_while", "Ping 0-1 0+", []string{"Ping none 0+", absent, "Ping 0-1 1+"}, []string{"2"}, 3},
-		{"history_ends_before_a_deletion", "Ping 0-1 0+", []string{"Ping 1 0+", absent, "Ping 1 0+"}, []string{none}, 3},
-		{"only_a_broken_commit_may_have_it", "Ping 0-1 0+", []string{"Ping 1 0+", broken, absent}, []string{none}, 3},
 		{"history_skips_the_version", "Ping 0-2 0+", []string{"Ping 2 0+", "Ping 0 0+"}, []string{"version 1"}, 2},
 		{"new_version_after_none", "Ping 2 0+", []string{"Ping none 0+", "Ping 0-1 0+"}, nil, 2},
 		{"history_ends", "Ping 0-2 0+", []string{"Ping 2 0+", "Ping 1-2 0+"}, []string{none}, 2},
@@ -55,8 +52,8 @@ func TestRestoredVersionIsComparedWithThePast(t *testing.T) {
 			read := 0
 			past := func(yield func(Commit) bool) {
 				for i, state := range test.past {
-					commit := Commit{Hash: fmt.Sprint(i), Set: &model.Set{}, Partial: state == broken}
-					if state != broken && state != absent {
+					commit := Commit{Hash: fmt.Sprint(i), Set: &model.Set{}}
+					if state != absent {
 						commit.Set = requestOf(t, state)
 					}
 					read++

@@ -30,27 +30,25 @@ func (opts *compareOptions) past(stderr io.Writer) iter.Seq[compare.Commit] {
 		}
 
 		for _, c := range commits {
-			set, partial := opts.loadEarlier(c.Sources[:len(sources)], c.Sources[len(sources):])
-			if !yield(compare.Commit{Hash: c.Hash, Set: set, Partial: partial}) {
+			set := opts.loadEarlier(c.Sources[:len(sources)], c.Sources[len(sources):])
+			if !yield(compare.Commit{Hash: c.Hash, Set: set}) {
 				return
 			}
 		}
 	}
 }
 
-// loadEarlier returns the sound messages of an earlier state, and whether there may be others.
+// loadEarlier returns the sound messages of an earlier state.
 // It reports no errors, because nobody can correct that state.
-func (opts *compareOptions) loadEarlier(sources, overlays []schemaio.Source) (set *model.Set, partial bool) {
+func (opts *compareOptions) loadEarlier(sources, overlays []schemaio.Source) *model.Set {
 	read := load.ReadOptions{Accept: slices.Concat(opts.accept, load.LagRules)}
 	found, err := read.Read(sources, overlays)
-	partial = schema.HasErrors(found.Diagnostics)
-
-	if partial && len(opts.only) > 0 { // a selected message may share its key with another
+	if schema.HasErrors(found.Diagnostics) && len(opts.only) > 0 { // a selected message may share its key with another
 		read.Only = opts.only
 		found, err = read.Read(sources, overlays)
 	}
 	if err != nil {
-		return &model.Set{}, true
+		return &model.Set{}
 	}
-	return found.Set, partial
+	return found.Set
 }
