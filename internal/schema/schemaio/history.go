@@ -1,6 +1,7 @@
 package schemaio
 
 import (
+	"iter"
 	"path"
 	"slices"
 	"strings"
@@ -14,41 +15,56 @@ type Commit struct {
 	Sources []Source
 }
 
-// History returns the commits that changed the sources in a revision, the latest first. It follows only
+// History yields a revision, and then the commit before each change to the sources, the latest first. It follows only
 // first parents, because a merged branch has states that nobody released. Sources that are not in the
 // first of the revisions stay as they are. Without any revision, there is no history.
 //
+// Git looks for one commit at a time, because a partial clone downloads the trees of each commit that git passes.
+//
 // [LoadAll] must have accepted the sources.
-func History(sources []Source) ([]Commit, error) {
-	first := slices.IndexFunc(sources, func(s Source) bool { return s.Kind == InRevision })
-	if first < 0 {
-		return nil, nil
-	}
-	dir, revision := sources[first].Path, sources[first].Revision
-	hasHistory := func(s Source) bool { return s.Path == dir && s.Revision == revision }
-
-	args := []string{"rev-list", "--first-parent", revision, "--"}
-	for _, s := range sources {
-		if hasHistory(s) {
-			args = append(args, pathspec(s))
+func History(sources []Source) iter.Seq2[Commit, error] {
+	return func(yield func(Commit, error) bool) {
+		first := slices.IndexFunc(sources, func(s Source) bool { return s.Kind == InRevision })
+		if first < 0 {
+			return
 		}
-	}
-	hashes, err := git.Find(dir).Run(args...)
-	if err != nil {
-		return nil, err
-	}
+		dir, revision := sources[first].Path, sources[first].Revision
+		hasHistory := func(s Source) bool { return s.Path == dir && s.Revision == revision }
 
-	var commits []Commit
-	for hash := range strings.FieldsSeq(hashes) {
-		earlier := slices.Clone(sources)
-		for i, s := range sources {
+		var paths []string
+		for _, s := range sources {
 			if hasHistory(s) {
-				earlier[i].Revision = hash
+				paths = append(paths, pathspec(s))
 			}
 		}
-		commits = append(commits, Commit{Hash: hash, Sources: earlier})
+
+		for state := revision; state != ""; {
+			earlier := slices.Clone(sources)
+			for i, s := range sources {
+				if hasHistory(s) {
+					earlier[i].Revision = state
+				}
+			}
+			if !yield(Commit{Hash: state, Sources: earlier}, nil) {
+				return
+			}
+
+			var err error
+			if state, err = beforeLastChange(git.Find(dir), state, paths); err != nil {
+				yield(Commit{}, err)
+				return
+			}
+		}
 	}
-	return commits, nil
+}
+
+// beforeLastChange returns the first parent of the last commit of a revision that changed the paths, or "".
+func beforeLastChange(repository *git.Repository, revision string, paths []string) (string, error) {
+	change, err := repository.Run(append([]string{"rev-list", "--first-parent", "--max-count=1", revision, "--"}, paths...)...)
+	if change == "" || err != nil {
+		return "", err
+	}
+	return repository.Run("rev-list", "--first-parent", "--max-count=1", "--skip=1", change, "--")
 }
 
 // pathspec returns git's name for a file or directory that contains all of s, a source in a revision.

@@ -7,7 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-func TestHistoryHasTheCommitsThatChangedASource(t *testing.T) {
+func TestHistoryHasTheCommitBeforeEachChange(t *testing.T) {
 	repository(t, map[string]string{"app/schemas/A.json": "{}", "app/main.go": "", "README": ""})
 	added := runGit(t, "rev-parse", "HEAD")
 	change := func(name string) (hash string) {
@@ -17,23 +17,24 @@ func TestHistoryHasTheCommitsThatChangedASource(t *testing.T) {
 		runGit(t, "commit", "--quiet", "--all", "--message=change")
 		return runGit(t, "rev-parse", "HEAD")
 	}
-	schema, program, readme := change("app/schemas/A.json"), change("app/main.go"), change("README")
+	schema, program := change("app/schemas/A.json"), change("app/main.go")
+	change("README")
 	t.Chdir("app")
 
 	tests := []struct {
 		name, source string
 		want         []string
 	}{
-		{"from_top", "main:app/schemas", []string{schema, added}},
-		{"relative", "main:./schemas", []string{schema, added}},
-		{"parent", "main:../app/schemas/", []string{schema, added}},
-		{"unclean", "main:app//schemas/.", []string{schema, added}},
-		{"backslash", `main:app\schemas`, []string{schema, added}},
-		{"file_pattern", "main:./schemas/*.json", []string{schema, added}},
-		{"directory_pattern", "main:app/s*s", []string{program, schema, added}},
-		{"working_directory", "main:.", []string{program, schema, added}},
-		{"pattern_at_top", "main:*/schemas", []string{readme, program, schema, added}},
-		{"earlier_revision", "v1:./schemas", []string{added}},
+		{"from_top", "main:app/schemas", []string{"main", added}},
+		{"relative", "main:./schemas", []string{"main", added}},
+		{"parent", "main:../app/schemas/", []string{"main", added}},
+		{"unclean", "main:app//schemas/.", []string{"main", added}},
+		{"backslash", `main:app\schemas`, []string{"main", added}},
+		{"file_pattern", "main:./schemas/*.json", []string{"main", added}},
+		{"directory_pattern", "main:app/s*s", []string{"main", schema, added}},
+		{"working_directory", "main:.", []string{"main", schema, added}},
+		{"pattern_at_top", "main:*/schemas", []string{"main", program, schema, added}},
+		{"earlier_revision", "v1:./schemas", []string{"v1"}},
 		{"on_disk", "schemas", nil},
 	}
 	for _, test := range tests {
@@ -46,10 +47,16 @@ func TestHistoryHasTheCommitsThatChangedASource(t *testing.T) {
 				want = append(want, Commit{Hash: hash, Sources: []Source{sources[0], earlier}})
 			}
 
-			got, err := History(sources)
+			var got []Commit
+			for c, err := range History(sources) {
+				if err != nil {
+					t.Fatal(err)
+				}
+				got = append(got, c)
+			}
 
-			if diff := cmp.Diff(want, got); err != nil || diff != "" {
-				t.Errorf("error %v, commits differ (-want +got):\n%s", err, diff)
+			if diff := cmp.Diff(want, got); diff != "" {
+				t.Errorf("commits differ (-want +got):\n%s", diff)
 			}
 		})
 	}

@@ -18,18 +18,17 @@ import (
 )
 
 // past yields the old set and its earlier states, the latest first, and reads each only on demand.
-// If git fails, past prints the error and yields nothing, so no version can return.
+// If git fails, past prints the error and ends, as if the history did.
 func (opts *compareOptions) past(stderr io.Writer) iter.Seq[compare.Commit] {
 	return func(yield func(compare.Commit) bool) {
 		var sources base.List
 		_ = sources.Set(opts.sources[0]) // load has accepted it
-		commits, err := schemaio.History(schemaio.ParseSources(slices.Concat(sources, opts.overlays[0])))
-		if err != nil {
-			fmt.Fprintln(stderr, "kgen:", printable.Line(err.Error()))
-			return
-		}
+		for c, err := range schemaio.History(schemaio.ParseSources(slices.Concat(sources, opts.overlays[0]))) {
+			if err != nil {
+				fmt.Fprintln(stderr, "kgen:", printable.Line(err.Error()))
+				return
+			}
 
-		for _, c := range commits {
 			set := opts.loadEarlier(c.Sources[:len(sources)], c.Sources[len(sources):])
 			if !yield(compare.Commit{Hash: c.Hash, Set: set}) {
 				return
