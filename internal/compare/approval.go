@@ -208,6 +208,8 @@ func remedyFor(d Difference) string {
 		return "keep the field and its tag, under any name"
 	case d.Kind == Default:
 		return "keep the default, and add another field in a new version"
+	case d.HidesFailure():
+		return "old clients would skip its error code and take a failure for a success, so make the change in a new version"
 	}
 	return "leave the existing versions as they were, and make the change in a new version"
 }
