@@ -66,6 +66,7 @@ func TestListApproves(t *testing.T) {
 		{"renamed", "Ping 1 0-1", "Echo 1 1", "Echo 0"},
 		{"unstable_withdrawn", "Ping 1 0-2 unstable", "Ping 1 1", "Ping 0"},
 		{"reverted_removal", "Ping 1 1; Ping 1 0-1", "Ping 1 0-1", ""},
+		{"reverted_and_renamed", "Echo 1 1; Ping 1 0-1", "Echo 1 0-1", ""},
 		{"restored_at_later_version", "Ping 1 none; Ping 1 0", "Ping 1 1", "Ping 0"},
 		{"unstable_version_returns", "Ping 1 none; Ping 1 0 unstable", "Ping 1 0 unstable", ""},
 		{"key_of_unstable_API", "Ping 1 0 unstable", "Ping 2 0 unstable", ""},

@@ -61,3 +61,29 @@ func TestHistoryHasTheCommitBeforeEachChange(t *testing.T) {
 		})
 	}
 }
+
+func TestHistoryOmitsTheCommitsOfAMergedBranch(t *testing.T) {
+	repository(t, map[string]string{"schemas/A.json": "{}"})
+	added := runGit(t, "rev-parse", "HEAD")
+	runGit(t, "checkout", "--quiet", "-b", "draft")
+	for _, text := range []string{"{ }", "{  }"} {
+		if err := os.WriteFile("schemas/A.json", []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		runGit(t, "commit", "--quiet", "--all", "--message=draft")
+	}
+	runGit(t, "checkout", "--quiet", "main")
+	runGit(t, "merge", "--quiet", "--no-ff", "--no-edit", "draft")
+
+	var got []string
+	for c, err := range History(ParseSources([]string{"main:schemas"})) {
+		if err != nil {
+			t.Fatal(err)
+		}
+		got = append(got, c.Hash)
+	}
+
+	if diff := cmp.Diff([]string{"main", added}, got); diff != "" {
+		t.Errorf("commits differ (-want +got):\n%s", diff)
+	}
+}
