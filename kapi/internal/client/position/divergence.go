@@ -23,6 +23,9 @@ import (
 //	at 10 or later         has an epoch above 3              the leader has copied a compacted log
 //
 // Only in the last case may the reader continue.
+//
+// A leader whose own epoch is 3 or lower has no higher one to report. But its cluster may have been restored
+// from a backup, with lower epochs. Then its batch at offset 10 can show that it has another log.
 
 // fetchChecked is like fetch at the attempt's offset, but fails if the reader has lost its position.
 func (a *attempt) fetchChecked(ctx context.Context) (*kafka.FetchResponsePartitionData, error) {
@@ -36,7 +39,11 @@ func (a *attempt) fetchChecked(ctx context.Context) (*kafka.FetchResponsePartiti
 
 	last := a.from.last()
 	if last.epoch == routes.NoEpoch || last.epoch >= a.to.Epoch {
-		return a.fetch(ctx, a.offset)
+		result, err := a.fetch(ctx, a.offset)
+		if err == nil && a.from.isNewerThan(result.Records) {
+			return nil, a.lostPosition("the leader epochs have gone back, as after a restore from a backup")
+		}
+		return result, err
 	}
 
 	result, err := a.leader.Fetch(ctx, a.to, a.offset, last.epoch)

@@ -13,13 +13,14 @@ import (
 // offset 2 with the leader of epoch 4. It has read the offsets 2 to 4, which have epoch 0, and 5 to 8,
 // which have epoch 3:
 //
-//	position{start: 2, epochs: []epochEnd{{4, 2, true}, {0, 5, false}, {3, 9, false}}}
+//	position{leaderEpoch: 4, start: 2, epochs: []epochEnd{{4, 2, true}, {0, 5, false}, {3, 9, false}}}
 //
 // It covers the offsets 2 to 9, at which the reader could continue. Positions are never modified.
 type position struct {
-	topicID kwire.UUID
-	start   int64
-	epochs  []epochEnd // empty until a leader has responded
+	topicID     kwire.UUID
+	leaderEpoch int32 // the highest among the leaders that have responded
+	start       int64
+	epochs      []epochEnd // empty until a leader has responded
 }
 
 // An epochEnd has the epoch of the records before an offset.
@@ -57,9 +58,27 @@ func (p position) upTo(offset int64) position {
 	return p
 }
 
+// isNewerThan reports whether the batch that follows p in records has a lower epoch than p's last one.
+//
+// It compares only epochs that an election can have caused, because some servers keep those of their writers.
+// A producer writes -1 or 0, and a copy from another cluster can exceed the epoch of every leader.
+func (p position) isNewerThan(records rawbatch.Batch) bool {
+	last := p.last()
+	if last.isBound || last.epoch > p.leaderEpoch {
+		return false
+	}
+	for ; records.IsComplete(); records = records[records.Size():] {
+		if records.NextOffset() > last.end {
+			return 0 < records.LeaderEpoch() && records.LeaderEpoch() < last.epoch
+		}
+	}
+	return false
+}
+
 // extend returns the position after a result that a leader has returned for the end of p.
 func (p position) extend(leader routes.Route, records rawbatch.Batch) position {
 	p.topicID = cmp.Or(leader.TopicID, p.topicID) // during an upgrade, only some brokers report it
+	p.leaderEpoch = max(p.leaderEpoch, leader.Epoch)
 	p.epochs = slices.Clone(p.epochs)
 	if len(p.epochs) == 0 {
 		p.epochs = []epochEnd{{epoch: leader.Epoch, end: p.start, isBound: true}}

@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/kgen-go/kgen/gen/kafka"
@@ -94,6 +95,7 @@ func TestTracker(t *testing.T) {
 	hasRead := step{1, 3, 5, []exchange{{request: "5", records: batchOf(5, 10, 3)}}, nil}
 	hasWaited := step{1, 3, 10, []exchange{{request: "10"}, {request: "end", watermark: 10}}, nil}
 	next := exchange{request: "10", records: batchOf(10, 11, 4)}
+	older := exchange{request: "10", records: batchOf(10, 11, 2)}
 
 	for name, steps := range map[string][]step{
 		"the first leader cannot lag":     {{1, 0, 0, []exchange{{request: "0"}}, nil}},
@@ -173,6 +175,25 @@ func TestTracker(t *testing.T) {
 		"a log that withholds the proof": {
 			hasRead,
 			{1, 4, 10, []exchange{{request: check, diverges: 10}, {request: "9"}}, fault.ErrTryAgain},
+		},
+
+		"a restored cluster":                {hasRead, {1, 2, 10, []exchange{older}, lost}},
+		"a restored cluster that caught up": {hasRead, {1, 3, 10, []exchange{older}, lost}},
+		"a restored cluster that ends at the offset": {
+			hasRead,
+			{1, 2, 10, []exchange{{request: "10"}, {request: "end", watermark: 10}}, nil},
+			{1, 2, 10, []exchange{older}, lost},
+		},
+		"an outdated epoch in the route":  {hasRead, {1, 2, 10, []exchange{{request: "10", records: batchOf(10, 11, 3)}}, nil}},
+		"a bound above a former leader's": {hasWaited, {1, 2, 10, []exchange{older}, nil}},
+		"a batch with a producer's epoch": {hasRead, {1, 3, 10, []exchange{{request: "10", records: batchOf(10, 11, 0)}}, nil}},
+		"older batches before the offset": {
+			hasRead,
+			{1, 3, 10, []exchange{{request: "10", records: slices.Concat(batchOf(0, 5, 2), batchOf(5, 10, 3), batchOf(10, 11, 3))}}, nil},
+		},
+		"copies with the epochs of another cluster": {
+			{1, 2, 5, []exchange{{request: "5", records: batchOf(5, 10, 3)}}, nil},
+			{1, 2, 10, []exchange{older}, nil},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
