@@ -62,6 +62,50 @@ func TestOnlyALostBatchExcusesALateGap(t *testing.T) {
 	}
 }
 
+func TestOnlyAResentBatchExcusesAGapInARecreatedTopic(t *testing.T) {
+	const s = time.Second
+	unexcused := []string{"fatal code"}
+	for name, test := range map[string]struct {
+		removed time.Duration // batch 7, which was acknowledged at 5s; the topic is recreated at 10s
+		latest  int           // the last batch that was stored
+		stored  time.Duration
+		failed  int
+		want    []string
+	}{
+		"the new topic has an earlier batch": {removed: 10 * s, latest: 6, stored: 12 * s, failed: 8},
+		"it has no batch":                    {removed: 10 * s, latest: 6, stored: 8 * s, failed: 8, want: unexcused},
+		"it has the batch before":            {removed: 10 * s, latest: 7, stored: 12 * s, failed: 8, want: unexcused},
+		"something else has removed that":    {removed: 11 * s, latest: 6, stored: 12 * s, failed: 8, want: unexcused},
+		"another batch fails":                {removed: 10 * s, latest: 6, stored: 12 * s, failed: 7, want: unexcused},
+	} {
+		t.Run(name, func(t *testing.T) {
+			producer := &actor{name: "pipeliner", timeout: time.Hour}
+			h := history{
+				calls: []*call{{actor: producer, op: "send", id: batchID(producer.name, 7), number: 7, end: 5 * s}},
+				blows: []*blow{{kind: "recreate", start: 10 * s, end: 10 * s}},
+				entries: []*entry{
+					{id: batchID(producer.name, 7), stored: 5 * s, removed: test.removed},
+					{id: batchID(producer.name, test.latest), stored: test.stored, removed: never},
+				},
+			}
+			failure := &call{
+				actor: producer,
+				op:    "pipeline",
+				id:    batchID(producer.name, test.failed),
+				start: 20 * s,
+				end:   21 * s,
+				err:   kerror.OutOfOrderSequenceNumber.Err(),
+			}
+
+			got := brokenRules(h, failure)
+
+			if diff := cmp.Diff(test.want, got); diff != "" {
+				t.Errorf("broken rules (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
 func TestOnlyASecondTimeoutExcusesGivingUp(t *testing.T) {
 	const s = time.Second
 	silence := func(at time.Duration) *blow { return &blow{kind: "silence", start: at, end: at, lingers: true} }

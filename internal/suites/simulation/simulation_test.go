@@ -49,6 +49,7 @@ func TestRareSeeds(t *testing.T) {
 		"a second silence hits the connection of a retry": 4810715,
 		"an isolated former leader lists other brokers":   4810765,
 		"a producer meets a gap long after its election":  4811280,
+		"a recreated topic takes a batch that is resent":  4930231,
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newPlan(seed).run(t)
