@@ -96,6 +96,7 @@ func TestCache(t *testing.T) {
 		"a coordinator does not age":        {coordinator: true, script: "a 1h b", want: "?a a"},
 		"a coordinator stays suspect":       {coordinator: true, script: "a suspect silence b a", want: "?a ?a ?b b"},
 		"a lower epoch loses":               {script: "a7t 5m b6t 299s b8t 1s b8t", want: "?a ?a a ?b"},
+		"a lower epoch ends the suspicion":  {script: "a7t suspect b6t b8t", want: "?a ?a a"},
 		"the same epoch wins":               {script: "a7t fail:a b7t", want: "?a ?b"},
 		"an unknown epoch wins":             {script: "a7t fail:a bt", want: "?a ?b"},
 		"another topic wins":                {script: "a7t fail:a b6u", want: "?a ?b"},

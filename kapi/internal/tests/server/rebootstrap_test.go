@@ -86,6 +86,42 @@ func TestRebootstrapLosesNoBatchOfAnOldProducer(t *testing.T) {
 	})
 }
 
+// A topic that has failed needs no partitions, so one unknown topic must not end the connection.
+func TestOldMetadataWithAFailedTopicIsComplete(t *testing.T) {
+	s, req, resp := new(kapi.Server), metadataOfOneTopic(), kafka.NewMetadataResponse()
+	kwire.Add(&req.Topics).Name = kwire.StringOf("unknown")
+	kapi.Handle(s, func(_ *Header, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
+		kwire.Add(&resp.Brokers).Host = "h"
+		kwire.Add(&resp.Topics[0].Partitions)
+		resp.Topics[1].ErrorCode = kerror.UnknownTopicOrPartition
+		resp.ErrorCode = kerror.RebootstrapRequired
+		return nil
+	})
+
+	WantError(t, answerInto(s, req, resp, 12), nil)
+
+	WantError(t, kapi.Err(resp), kerror.UnknownTopicOrPartition.Err())
+}
+
+func TestRebootstrapKeepsAnOldProducerWithAcks(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := &kapi.Server{Log: func(error) {}}
+		kapi.Handle(s, AcknowledgeAll)
+		kapi.Handle(s, func(*Header, *kafka.MetadataRequest, *kafka.MetadataResponse) error {
+			return kerror.RebootstrapRequired.Err()
+		})
+		c := NewPipeClient(t, s)
+		c.Exchange(SequencedRequest(-1, 0, 1), 9)
+
+		resp, isServed := c.Exchange(metadataOfOneTopic(), 12)
+
+		if !isServed {
+			t.Fatal("the connection has been closed")
+		}
+		WantError(t, kapi.Err(resp), kerror.LeaderNotAvailable.Err())
+	})
+}
+
 func TestRebootstrapClosesAnOldProducerThatNamesNoTopic(t *testing.T) {
 	for name, topics := range map[string][]kafka.MetadataRequestTopic{"all topics": nil, "only brokers": {}} {
 		RunInBubble(t, name, func(t *testing.T) {
@@ -150,6 +186,36 @@ func TestRebootstrapLosesNoFirstBatchOfAnOldProducer(t *testing.T) {
 
 		if !slices.Equal(stored, []int32{0, 1}) || len(responses) > 0 {
 			t.Errorf("stored %v and sent %d bytes, want the two batches with Acks 0, and no response", stored, len(responses))
+		}
+	})
+}
+
+// After CloseWrite, the server need not close to tell the client, and a first batch may still be on its way.
+func TestRebootstrapLosesNoBatchBehindAFurtherRequest(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		stored := 0
+		s := &kapi.Server{Log: func(error) {}}
+		kapi.Handle(s, func(*Header, *kafka.MetadataRequest, *kafka.MetadataResponse) error {
+			return kerror.RebootstrapRequired.Err()
+		})
+		kapi.Handle(s, func(*Header, *kafka.ProduceRequest, *kafka.ProduceResponse) error {
+			stored++
+			return nil
+		})
+		metadata, batch := RequestFrameOf(metadataOfOneTopic(), 12), RequestFrameOf(SequencedRequest(0, 0, 1), 9)
+		client, pipe := net.Pipe()
+		go func() {
+			defer client.Close()
+			for _, frame := range [][]byte{metadata, metadata, batch} {
+				client.Write(frame)
+			}
+		}()
+
+		s.ServeConn(halfClosingConn{pipe, make(chan struct{})})
+		pipe.Close()
+
+		if stored != 1 {
+			t.Errorf("stored %d batches, want 1", stored)
 		}
 	})
 }
