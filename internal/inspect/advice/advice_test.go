@@ -2,6 +2,7 @@ package advice_test
 
 import (
 	"flag"
+	"fmt"
 	"hash/crc32"
 	"math/rand/v2"
 	"strings"
@@ -78,8 +79,16 @@ func judge(t *testing.T, u *user, input string, starts map[string]inspect.Hints,
 			o := u.follow(hints)
 			outcomes = append(outcomes, o)
 
-			if label := row + ": " + o.String(); *show != "" && strings.Contains(label, *show) {
-				t.Logf("%s: %s v%d %x\n%s", label, u.message.Name, u.version, u.pasted, strings.Join(o.path, "\n"))
+			label := row + ": " + o.String()
+			story := fmt.Sprintf("%s: %s v%d %x\n%s", label, u.message.Name, u.version, u.pasted, strings.Join(o.path, "\n"))
+			if *show != "" && strings.Contains(label, *show) {
+				t.Log(story)
+			}
+
+			// The limits for a row would let this pass, because it affects few messages.
+			hasExactSize := layout.ClaimedSize(u.pasted) == int64(len(u.pasted))
+			if strings.HasPrefix(input, "whole") && hints.HasVersion && o.end.Version != u.version && !hasExactSize {
+				t.Errorf("the advice leads away from the true version: %s", story)
 			}
 		}
 		scores.add(row, outcomes)

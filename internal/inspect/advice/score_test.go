@@ -21,7 +21,7 @@ var expected = map[string]struct{ direct, misled float64 }{
 	"whole frame, version":    {99.6, 0.4},
 	"whole header, nothing":   {68, 1.8},
 	"whole header, name":      {97, 2.2},
-	"whole header, version":   {97, 2.2},
+	"whole header, version":   {99, 0.3},
 	"whole body, nothing":     {45, 0.4},
 	"whole body, name":        {100, 0},
 	"whole body, version":     {100, 0},

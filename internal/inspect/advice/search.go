@@ -61,6 +61,9 @@ func (a *adviser) fitsOf(m *model.Message, current []byte, tried ...layout.Parts
 	return fits
 }
 
+// isOneFrame reports whether the input starts with its own size.
+func (a *adviser) isOneFrame() bool { return layout.ClaimedSize(a.input) == int64(len(a.input)) }
+
 // A fitGroup has the fits of all requests, or of all responses, for one choice of parts.
 type fitGroup struct {
 	messageType model.MessageType
@@ -70,7 +73,7 @@ type fitGroup struct {
 
 // searchAll tries every response and request. It returns the groups in the order in which they are suggested.
 func (a *adviser) searchAll(current []byte) []fitGroup {
-	if layout.ClaimedSize(a.input) == int64(len(a.input)) { // it is one frame, and other parts fit only by chance
+	if a.isOneFrame() { // other parts fit only by chance
 		return []fitGroup{a.searchType(model.Response, layout.WholeFrame, current)}
 	}
 

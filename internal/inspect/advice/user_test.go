@@ -52,6 +52,7 @@ type outcome struct {
 	direct   bool // arrived, and no advice was in vain
 	misled   bool // ended at a clean but wrong reading
 	deceived bool // was told something false as a fact
+	end      state
 	path     []string
 }
 
@@ -86,6 +87,7 @@ func (u *user) follow(hints inspect.Hints) (o outcome) {
 	for len(seen) <= maxSteps {
 		now := seen[len(seen)-1]
 		s := u.look(now)
+		o.end = now
 		o.path = append(o.path, fmt.Sprintf("%s: %q", now, s.clauses))
 
 		var choices []state

@@ -34,8 +34,11 @@ func (a *adviser) asNamed(current []byte) string {
 //
 //	-frame -version 0, or with -header -version 1, 2 or 3
 func (a *adviser) settingsForNamed(current []byte, tried []layout.Parts) string {
+	fits := a.fitsOf(a.hints.Message, current, tried...)
+	slices.SortStableFunc(fits, func(f, g fit) int { return cmp.Compare(a.rank(f), a.rank(g)) })
+
 	var choices []string
-	for _, f := range a.fitsOf(a.hints.Message, current, tried...) {
+	for _, f := range fits {
 		settings := a.settingsFor("", f)
 		if a.controls.Parts[f.parts] == "" { // no new setting replaces the current one
 			settings += introduce(" instead of ", a.controls.Parts[a.hints.Parts])
@@ -46,6 +49,16 @@ func (a *adviser) settingsForNamed(current []byte, tried []layout.Parts) string 
 		choices = append(choices, settings)
 	}
 	return strings.Join(choices, ", or with ")
+}
+
+// rank orders the fits of the named message. A header often fits as the body of a later version, with
+// the correlation ID as its throttle time, so the user's version decides. Only an exact size proves more.
+func (a *adviser) rank(f fit) int {
+	hasUsersVersion := a.hints.HasVersion && slices.Contains(f.versions, a.hints.Version)
+	if hasUsersVersion || f.parts == layout.WholeFrame && a.isOneFrame() {
+		return 0
+	}
+	return 1
 }
 
 // withoutName returns the advice for input that identifies itself as something else than the named message,
