@@ -129,17 +129,19 @@ func (a *adviser) prefixRemark() string {
 // asAnyMessage returns advice that lists the requests and responses as which the input is valid.
 // They may fit by chance, or be too many to list, so [Controls.NameMessage] comes before them.
 func (a *adviser) asAnyMessage(current []byte) string {
-	needsName := false
-	var found []string
+	var found string
 	for _, group := range a.searchAll(current) {
-		needsName = needsName || group.tooMany || len(group.fits) > 0
-		found = append(found, a.describeGroup(group))
+		if group.tooMany { // the other groups alone would look like all choices
+			found = "the bytes fit too many messages to list"
+			break
+		}
+		found = joinAdvice(found, a.describeGroup(group))
 	}
 
-	if !needsName {
+	if found == "" {
 		return a.asReframedRequest()
 	}
-	return joinAdvice(a.asReframedRequest(), a.controls.NameMessage, joinAdvice(found...))
+	return joinAdvice(a.asReframedRequest(), a.controls.NameMessage, found)
 }
 
 // describeGroup returns a clause that lists the fits of a group, if it has any:
@@ -177,12 +179,14 @@ func (a *adviser) asReframedRequest() string {
 	return ""
 }
 
-// asCutFrame returns the advice for a frame that ends before its size says.
+// asCutFrame returns the advice for a frame that ends before its size says. It states its
+// condition, because a correlation ID or the prefix of a stored message also reads as a size.
 func (a *adviser) asCutFrame(current []byte) string {
 	if !a.mayBeCut(current) {
 		return ""
 	}
-	return fmt.Sprintf("the frame may be cut short: by its size, it has %d bytes, but only %d are here; copy all of it",
+	return fmt.Sprintf("if the bytes start with a size, the frame may be cut short: "+
+		"by its size, it has %d bytes, but only %d are here; copy the rest, if there is any",
 		layout.ClaimedSize(current), len(current))
 }
 
