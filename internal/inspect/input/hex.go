@@ -44,7 +44,8 @@ func readHex(text string) ([]byte, error) {
 	// A line may end within a byte, and so may a copy that is incomplete.
 	odd := slices.IndexFunc(groups, func(group string) bool { return len(group)%2 != 0 })
 	if odd >= 0 && odd < len(groups)-1 && strings.ContainsAny(text, " \t") {
-		return nil, wrongWord(groups[odd], "has an odd number of digits; add or remove one")
+		return nil, wrongWord(groups[odd], "has an odd number of digits; "+
+			"remove the space after it if that splits a byte, or else look for a missing or extra digit")
 	}
 	return readDigits(strings.Join(groups, ""))
 }
@@ -70,7 +71,7 @@ func isSeparatedBy(text, separator string, count int) bool {
 // readDigits parses text that has nothing but hexadecimal digits.
 func readDigits(digits string) ([]byte, error) {
 	if len(digits)%2 != 0 {
-		return nil, fmt.Errorf("odd number of digits: %d; copy all of them", len(digits))
+		return nil, fmt.Errorf("odd number of digits: %d; at least one is missing or extra, so copy them again", len(digits))
 	}
 	return hex.DecodeString(digits)
 }

@@ -78,6 +78,7 @@ func TestErrorQuotesTheNeighbors(t *testing.T) {
 
 func TestErrorSaysWhereAndWhatToDo(t *testing.T) {
 	const correct = " is not a hex digit; correct it, or paste only the bytes"
+	const odd = " has an odd number of digits; remove the space after it if that splits a byte, or else look for a missing or extra digit"
 	for name, test := range map[string]struct{ text, want string }{
 		"groups":                {"0000 0021\n0150 00g2", `"g" in line 2, column 8` + correct},
 		"margins":               {"\n\n   00 1g", `"g" in line 3, column 8` + correct},
@@ -108,8 +109,10 @@ func TestErrorSaysWhereAndWhatToDo(t *testing.T) {
 		"cut base64":            {"AAAAFAAAAAkAAAAAAAIGb3JkZ", "not base64: illegal base64 data at input byte 24; copy all of it"},
 		"words":                 {"hello, this is not hex", `"h" in line 1, column 1` + correct},
 		"decimal":               {"[10,\n 1o]", `"1o" in line 2, column 2 is not a decimal number from -128 to 255; correct it`},
-		"missing digit":         {"0000 000 0021", `"000" in line 1, column 6 has an odd number of digits; add or remove one`},
-		"cut within a byte":     {"0000 0021 001", "odd number of digits: 11; copy all of them"},
+		"missing digit":         {"0000 000 0021", `"000" in line 1, column 6` + odd},
+		"space within a byte":   {"0000 00007 530 00", `"00007" in line 1, column 6` + odd},
+		"cut within a byte":     {"0000 0021 001", "odd number of digits: 11; at least one is missing or extra"},
+		"color codes":           {"00000000: \x1b[1;37m00\x1b[0m\x1b[1;31m13\x1b[0m", "the input has the color codes of a terminal"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b, err := input.Read([]byte(test.text), input.Auto)
