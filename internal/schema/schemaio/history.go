@@ -11,7 +11,7 @@ import (
 
 // A Commit is a state of some sources.
 type Commit struct {
-	Hash    string
+	Hash    string // or, for the first, the revision as the sources name it
 	Sources []Source
 }
 

@@ -2,6 +2,9 @@ package schemaio
 
 import (
 	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -59,6 +62,46 @@ func TestHistoryHasTheCommitBeforeEachChange(t *testing.T) {
 				t.Errorf("commits differ (-want +got):\n%s", diff)
 			}
 		})
+	}
+}
+
+// A clone without trees fetches those of each commit that git passes, one commit at a time.
+func TestHistoryFetchesOnlyTheCommitsThatItPasses(t *testing.T) {
+	repository(t, map[string]string{"schemas/A.json": "{}", "README": ""})
+	change := func(name, text string) {
+		if err := os.WriteFile(name, []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		runGit(t, "commit", "--quiet", "--all", "--message=change")
+	}
+	for i := range 8 {
+		change("README", strconv.Itoa(i))
+	}
+	want := runGit(t, "rev-parse", "HEAD")
+	change("schemas/A.json", "{ }")
+
+	clone, trace := t.TempDir(), filepath.Join(t.TempDir(), "trace")
+	runGit(t, "config", "uploadpack.allowFilter", "true")
+	runGit(t, "clone", "--quiet", "--no-local", "--filter=tree:0", "--config=gc.auto=0", "--config=maintenance.auto=false", ".", clone)
+	t.Chdir(clone)
+	t.Setenv("GIT_TRACE", trace)
+
+	var got string
+	for c, err := range History(ParseSources([]string{"main:schemas"})) {
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got = c.Hash; got != "main" {
+			break
+		}
+	}
+
+	commands, err := os.ReadFile(trace)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if fetches := strings.Count(string(commands), "built-in: git fetch"); got != want || fetches < 1 || fetches > 5 {
+		t.Errorf("got commit %s after %d fetches, want %s after 1 to 5", got, fetches, want)
 	}
 }
 
