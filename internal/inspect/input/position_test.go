@@ -113,6 +113,7 @@ func TestErrorSaysWhereAndWhatToDo(t *testing.T) {
 		"space within a byte":   {"0000 00007 530 00", `"00007" in line 1, column 6` + odd},
 		"cut within a byte":     {"0000 0021 001", "odd number of digits: 11; at least one is missing or extra"},
 		"color codes":           {"00000000: \x1b[1;37m00\x1b[0m\x1b[1;31m13\x1b[0m", "the input has the color codes of a terminal"},
+		"color codes in UTF-16": {inUTF16("00000000: \x1b[1;37m00\x1b[0m13"), "the input has the color codes of a terminal"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b, err := input.Read([]byte(test.text), input.Auto)

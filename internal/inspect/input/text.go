@@ -82,6 +82,12 @@ func foreignError(data []byte) error {
 	return fmt.Errorf("the character %q in %s is not valid in any form; %s", c, position(string(text[:at])), advice)
 }
 
+// hasColorCodes reports whether data is text with a terminal's escape sequences. A raw message has a NUL, so it is not.
+func hasColorCodes(data []byte) bool {
+	text, _ := toUTF8(data)
+	return bytes.Contains(text, []byte("\x1b["))
+}
+
 // toUTF8 returns the text in data, with a control character for each invalid byte.
 // It gives up at the first NUL, so that large binary input is not copied.
 func toUTF8(data []byte) (text []byte, hasNUL bool) {
