@@ -69,6 +69,8 @@ func TestOnlyAResentBatchExcusesAGapInARecreatedTopic(t *testing.T) {
 		removed time.Duration // batch 7, which was acknowledged at 5s; the topic is recreated at 10s
 		latest  int           // the last batch that was stored
 		stored  time.Duration
+		gone    time.Duration // when that batch was removed, if ever
+		otherID int64         // its producer ID, if it has another
 		failed  int
 		want    []string
 	}{
@@ -77,6 +79,8 @@ func TestOnlyAResentBatchExcusesAGapInARecreatedTopic(t *testing.T) {
 		"it has the batch before":            {removed: 10 * s, latest: 7, stored: 12 * s, failed: 8, want: unexcused},
 		"something else has removed that":    {removed: 11 * s, latest: 6, stored: 12 * s, failed: 8, want: unexcused},
 		"another batch fails":                {removed: 10 * s, latest: 6, stored: 12 * s, failed: 7, want: unexcused},
+		"the earlier batch is gone too":      {removed: 10 * s, latest: 6, stored: 12 * s, gone: 15 * s, failed: 8, want: unexcused},
+		"it has another producer ID":         {removed: 10 * s, latest: 6, stored: 12 * s, otherID: 2, failed: 8, want: unexcused},
 	} {
 		t.Run(name, func(t *testing.T) {
 			producer := &actor{name: "pipeliner", timeout: time.Hour}
@@ -87,6 +91,10 @@ func TestOnlyAResentBatchExcusesAGapInARecreatedTopic(t *testing.T) {
 					{id: batchID(producer.name, 7), stored: 5 * s, removed: test.removed},
 					{id: batchID(producer.name, test.latest), stored: test.stored, removed: never},
 				},
+			}
+			h.entries[1].ProducerID = test.otherID
+			if test.gone != 0 {
+				h.entries[1].removed = test.gone
 			}
 			failure := &call{
 				actor: producer,

@@ -184,6 +184,10 @@ func TestTracker(t *testing.T) {
 			{1, 2, 10, []exchange{{request: "10"}, {request: "end", watermark: 10}}, nil},
 			{1, 2, 10, []exchange{older}, lost},
 		},
+		"an older batch behind the last one": {
+			hasRead,
+			{1, 3, 10, []exchange{{request: "10", records: slices.Concat(batchOf(5, 10, 3), batchOf(10, 11, 2))}}, lost},
+		},
 		"an outdated epoch in the route":  {hasRead, {1, 2, 10, []exchange{{request: "10", records: batchOf(10, 11, 3)}}, nil}},
 		"a bound above a former leader's": {hasWaited, {1, 2, 10, []exchange{older}, nil}},
 		"a batch with a producer's epoch": {hasRead, {1, 3, 10, []exchange{{request: "10", records: batchOf(10, 11, 0)}}, nil}},

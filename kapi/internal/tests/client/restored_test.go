@@ -9,7 +9,13 @@ import (
 
 // The backup has one record. The reader is at offset 3 and epoch 5, and the restored cluster passes that offset in epoch 3.
 func TestReaderNoticesRestoredCluster(t *testing.T) {
-	for name, epoch := range map[string]int32{"lower epoch": 3, "epoch has caught up": 5} {
+	for name, test := range map[string]struct {
+		epoch int32
+		wait  time.Duration
+	}{
+		"lower epoch":         {epoch: 3, wait: time.Hour}, // only an old route yields to it
+		"epoch has caught up": {epoch: 5},
+	} {
 		t.Run(name, func(t *testing.T) {
 			onHost(t, func(t *testing.T, h *host, l *fakeLeader) {
 				l.add("a")
@@ -20,8 +26,8 @@ func TestReaderNoticesRestoredCluster(t *testing.T) {
 
 				l.update(func() { l.batches, l.epoch = l.batches[:1], 3 })
 				l.add("x y z")
-				l.update(func() { l.epoch = epoch })
-				time.Sleep(time.Hour) // the route is then old enough to yield to a lower epoch
+				l.update(func() { l.epoch = test.epoch })
+				time.Sleep(test.wait)
 
 				wantLostPosition(t, r, 3, "as after a restore from a backup")
 			})

@@ -12,7 +12,10 @@ import (
 	"github.com/kgen-go/kgen/kwire"
 )
 
-// A newNode is a server that has no batch of the producer of sequencedFrame.
+// newProducer is too large for an ID from a counter.
+const newProducer = 1 << 40
+
+// A newNode is a server that has no batch of newProducer.
 type newNode struct {
 	*kapi.Server
 	t *testing.T
@@ -28,7 +31,7 @@ func startNewNode(t *testing.T, brokers int) newNode {
 		return nil
 	})
 	kapi.Handle(s, func(_ *Header, _ *kafka.InitProducerIdRequest, resp *kafka.InitProducerIdResponse) error {
-		resp.ProducerId = 1
+		resp.ProducerId = newProducer
 		return nil
 	})
 	return newNode{s, t}
@@ -46,6 +49,13 @@ func (n newNode) restore() {
 	n.Restore("orders", kwire.UUID{}, 0, 0, requestAt(1, 2, 0, "other").TopicData[0].PartitionData[0].Records)
 }
 
+// send sends a batch of newProducer, with two records, on a new connection.
+func (n newNode) send(sequence int32) kerror.Code {
+	c := n.connect()
+	c.Post(RequestFrameOf(requestAt(1, newProducer, sequence, "new"), 9))
+	return c.ProduceCodes(1)[0]
+}
+
 func (n newNode) takeOver() {
 	n.connect()
 	n.restore()
@@ -57,10 +67,10 @@ func TestUnknownProducerIsRefusedOnlyAfterATakeover(t *testing.T) {
 	for name, test := range map[string]struct {
 		brokers   int
 		before    func(newNode)
-		sequences []int32 // each on a new connection
+		sequences []int32
 		want      []kerror.Code
 	}{
-		"first batch is overtaken":   {2, newNode.takeOver, []int32{1, 0, 1}, []kerror.Code{refused, served, served}},
+		"first batch is overtaken":   {2, newNode.takeOver, []int32{2, 0, 2}, []kerror.Code{refused, served, served}},
 		"producer has been idle":     {2, newNode.takeOver, []int32{7, 7}, []kerror.Code{refused, served}},
 		"restart among several":      {2, newNode.restore, []int32{7}, []kerror.Code{served}},
 		"single node without a log":  {1, func(newNode) {}, []int32{7}, []kerror.Code{served}},
@@ -76,10 +86,10 @@ func TestUnknownProducerIsRefusedOnlyAfterATakeover(t *testing.T) {
 			brokers: 2,
 			before: func(n newNode) {
 				n.takeOver()
-				n.connect().Exchange(SequencedRequest(-1, 0, 1), 9)
+				n.send(0)
 				n.Restore("orders", kwire.UUID{}, 0, 0, nil)
 			},
-			sequences: []int32{1},
+			sequences: []int32{7},
 			want:      []kerror.Code{served},
 		},
 	} {
@@ -89,9 +99,7 @@ func TestUnknownProducerIsRefusedOnlyAfterATakeover(t *testing.T) {
 
 			var got []kerror.Code
 			for _, sequence := range test.sequences {
-				c := n.connect()
-				c.Post(sequencedFrame(sequence))
-				got = append(got, c.ProduceCodes(1)...)
+				got = append(got, n.send(sequence))
 			}
 
 			if diff := cmp.Diff(test.want, got); diff != "" {
