@@ -24,12 +24,15 @@ func (opts *compareOptions) past(stderr io.Writer) iter.Seq[compare.Commit] {
 		var sources base.List
 		_ = sources.Set(opts.sources[0]) // load has accepted it
 		for c, err := range schemaio.History(schemaio.ParseSources(slices.Concat(sources, opts.overlays[0]))) {
+			var set *model.Set
+			if err == nil {
+				set, err = opts.loadEarlier(c.Sources[:len(sources)], c.Sources[len(sources):])
+			}
 			if err != nil {
 				fmt.Fprintln(stderr, "kgen:", printable.Line(err.Error()))
 				return
 			}
 
-			set := opts.loadEarlier(c.Sources[:len(sources)], c.Sources[len(sources):])
 			if !yield(compare.Commit{Hash: c.Hash, Set: set}) {
 				return
 			}
@@ -38,16 +41,21 @@ func (opts *compareOptions) past(stderr io.Writer) iter.Seq[compare.Commit] {
 }
 
 // loadEarlier returns the sound messages of an earlier state.
-// It reports no errors, because nobody can correct that state.
-func (opts *compareOptions) loadEarlier(sources, overlays []schemaio.Source) *model.Set {
+// It reports no errors in that state, because nobody can correct them. It fails only if git does,
+// because to skip an unknown state would compare a version with an outdated one.
+func (opts *compareOptions) loadEarlier(sources, overlays []schemaio.Source) (*model.Set, error) {
 	read := load.ReadOptions{Accept: slices.Concat(opts.accept, load.LagRules)}
 	found, err := read.Read(sources, overlays)
 	if schema.HasErrors(found.Diagnostics) && len(opts.only) > 0 { // a selected message may share its key with another
 		read.Only = opts.only
 		found, err = read.Read(sources, overlays)
 	}
-	if err != nil {
-		return &model.Set{}
+
+	switch {
+	case schemaio.IsUnavailable(err):
+		return nil, err
+	case err != nil:
+		return &model.Set{}, nil
 	}
-	return found.Set
+	return found.Set, nil
 }
