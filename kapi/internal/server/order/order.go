@@ -18,7 +18,6 @@
 //
 // The table in resend.go decides which batches are duplicates. It also refuses a gap that follows no
 // failure on its connection, because the missing batches may still be on their way to a former leader.
-// After a takeover, that includes a gap before the first batch that it sees from a producer.
 package order
 
 import (

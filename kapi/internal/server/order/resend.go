@@ -39,11 +39,6 @@ type resendTable struct {
 	issued     recentMap[producerEpoch, uint64] // what InitProducerId has responded with, and the number of the next connection then
 	shared     recentMap[int64, bool]           // the IDs that it has given out twice; producers raise epochs on their own
 	hasCounter bool                             // it has given out an ID that another node or process may have given out too
-
-	// With both of these, leaders move, so the server already refuses single partitions. Any other must not start to,
-	// because that pauses franz-go for seconds, and makes KafkaJS duplicate the other batches of its request.
-	hasPeers     atomic.Bool // it has listed several brokers
-	hasTakenOver bool        // it has restored a batch after it accepted a connection
 }
 
 // newConn returns the number for a connection that the server has just accepted.
@@ -106,7 +101,7 @@ func (t *resendTable) judge(b *arrivedBatch, conn uint64) (batchState, *receipt)
 		b.state.stored = nil // those of another producer, which had the ID before a restart
 	}
 
-	state, receipt := b.state.judge(b, conn, t.hasCounter, t.hasTakenOver && t.hasPeers.Load())
+	state, receipt := b.state.judge(b, conn, t.hasCounter)
 	if state != batchIsNew && t.shared.get(b.producer) {
 		b.state = nil
 		return batchIsNew, nil
@@ -160,7 +155,7 @@ func (t *resendTable) finish(conn uint64, batches []arrivedBatch) {
 		switch {
 		case b.state == nil:
 		case !b.outcome.isAcknowledged:
-			b.state.failedOn, b.state.failedAt = conn, b.start
+			b.state.failedOn = conn
 		case b.state.failedOn == conn || !t.hasCounter: // otherwise one owner of an ID could starve the other
 			b.state.failedOn = 0
 		}
@@ -181,7 +176,6 @@ func (t *resendTable) restore(source batchSource, id batchID, offset int64) {
 
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.hasTakenOver = t.hasTakenOver || accepted > 0
 	state := t.sources.touch(source)
 	state.failedOn = 0 // even if the batch is known, because a leader can return before another has stored anything
 	if n := len(state.stored); n > 0 && state.stored[n-1].covers(b) {

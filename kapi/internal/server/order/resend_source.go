@@ -25,10 +25,9 @@ func (b storedBatch) covers(other storedBatch) bool {
 // A sourceState is what the server knows about a producer in a partition. Connections are numbered by age.
 type sourceState struct {
 	stored         []storedBatch // oldest first
-	acknowledgedOn uint64        // the connection of the last one, even if it is forgotten, or 0
+	acknowledgedOn uint64        // the connection of the last one
 	failedOn       uint64        // the connection on which the latest batch has failed or been refused, or 0
 	fenced         uint64        // the server's newest connection when the last one's epoch got its first receipt
-	failedAt       int32         // the start of the last batch that has failed or been refused
 	isMixed        bool          // the numbers have gone back, so connections may belong to different producers
 
 	running   int     // the batches that handlers have
@@ -80,7 +79,7 @@ const (
 	batchSkipsAhead              // it leaves a gap, and its connection is not that of the latest failure
 )
 
-func (s *sourceState) judge(b *arrivedBatch, conn uint64, idsMayRepeat, leadersMove bool) (batchState, *receipt) {
+func (s *sourceState) judge(b *arrivedBatch, conn uint64, idsMayRepeat bool) (batchState, *receipt) {
 	if s.running > 0 && (conn != s.runningOn || !b.follows(&s.latest) || b.leavesGapAfter(&s.latest)) {
 		return batchMustWait, nil
 	}
@@ -88,12 +87,6 @@ func (s *sourceState) judge(b *arrivedBatch, conn uint64, idsMayRepeat, leadersM
 		if stored := &s.stored[i]; b.hasNumbersOf(&stored.batchID) && b.hasContentOf(&stored.batchID, idsMayRepeat) {
 			return batchIsResent, &stored.receipt
 		}
-	}
-	refusesGap := conn != s.failedOn && s.running == 0
-	if leadersMove && refusesGap && s.acknowledgedOn == 0 && b.start != 0 && b.start != s.failedAt {
-		// The producer's first batches may still be on their way to a former leader. But it may also have been
-		// idle for longer than the log reaches back. So the resend is served on any connection.
-		return batchSkipsAhead, nil
 	}
 	if len(s.stored) == 0 || idsMayRepeat && s.isMixed {
 		return batchIsNew, nil
@@ -103,7 +96,7 @@ func (s *sourceState) judge(b *arrivedBatch, conn uint64, idsMayRepeat, leadersM
 	case conn < s.acknowledgedOn && !b.follows(last),
 		conn != s.acknowledgedOn && conn <= s.fenced && b.epoch < last.epoch:
 		return batchIsSuperseded, nil
-	case refusesGap && b.leavesGapAfter(last):
+	case conn != s.failedOn && s.running == 0 && b.leavesGapAfter(last):
 		// franz-go can start a connection with a later batch, and Java and librdkafka can send one to a new leader.
 		// After this refusal, the connection's backlog decides. So if another node has those in between, the resend is served.
 		return batchSkipsAhead, nil

@@ -93,10 +93,6 @@ func TestFateOfABatch(t *testing.T) {
 	running := func(s *scene) { s.run(2, at(0, 0)) }
 	nextEpoch := func(s *scene) { s.connect(3); s.store(2, at(1, 0)) }
 	restored := func(s *scene) { s.store(2, at(0, 0)); s.restore(source, at(0, 5), 50) }
-	other := batchSource{producer: 8}
-	restarted := func(s *scene) { s.restore(other, at(0, 0), 50); s.hasPeers.Store(true) }
-	tookOver := func(s *scene) { s.connect(1); restarted(s) }
-	loadedLate := func(s *scene) { s.connect(1); s.restore(other, at(0, 0), 50) }
 	reissued := func(s *scene) {
 		s.restore(source, at(0, 0), 50)
 		s.restore(source, at(0, 1), 51)
@@ -128,15 +124,6 @@ func TestFateOfABatch(t *testing.T) {
 		"next_on_a_new_conn":  {one, 3, at(0, 1), "new"},
 		"next_on_an_old_conn": {one, 1, at(0, 1), "new"},
 		"next_after_the_wrap": {func(s *scene) { s.store(2, at(0, last)) }, 3, at(0, 0), "new"},
-
-		"unknown_after_a_restart":  {restarted, 1, at(0, 5), "new"},
-		"unknown_on_a_single_node": {loadedLate, 1, at(0, 5), "new"},
-		"unknown_after_a_takeover": {tookOver, 1, at(0, 5), "overtakes"},
-		"unknown_is_resent":        {func(s *scene) { tookOver(s); s.fail(1, at(0, 5)) }, 1, at(0, 5), "new"},
-		"unknown_on_another_conn":  {func(s *scene) { tookOver(s); s.fail(1, at(0, 5)) }, 2, at(0, 5), "new"},
-		"unknown_skips_a_failure":  {func(s *scene) { tookOver(s); s.fail(1, at(0, 0)) }, 2, at(0, 1), "overtakes"},
-		"known_before_a_deletion":  {func(s *scene) { tookOver(s); one(s); s.forget(0, all) }, 2, at(0, 1), "new"},
-		"first_after_a_takeover":   {tookOver, 1, at(3, 0), "new"},
 
 		"resent":                 {one, 2, at(0, 0), "resent {100 9}"},
 		"resent_on_an_old_conn":  {one, 1, at(0, 0), "resent {100 9}"},

@@ -62,13 +62,6 @@ func (s *Server) NoteDeletion(resp kwire.Message) {
 	}
 }
 
-// NoteBrokers takes a response to Metadata.
-func (s *Server) NoteBrokers(resp kwire.Message) {
-	if !s.resends.hasPeers.Load() && byname.Len(byname.Field(resp, "Brokers")) > 1 {
-		s.resends.hasPeers.Store(true)
-	}
-}
-
 // NoteProducer takes a request for InitProducerId and its response.
 func (s *Server) NoteProducer(req, resp kwire.Message) {
 	if code, _ := kreflect.ErrorCode(resp); code != kerror.None {

@@ -2,6 +2,7 @@ package server_test
 
 import (
 	"testing"
+	"testing/synctest"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -18,12 +19,18 @@ const newProducer = 1 << 40
 // A newNode is a server that has no batch of newProducer.
 type newNode struct {
 	*kapi.Server
-	t *testing.T
+	t      *testing.T
+	stored []int32 // the sequence numbers that its handler has got
 }
 
-func startNewNode(t *testing.T, brokers int) newNode {
+func startNewNode(t *testing.T, brokers int) *newNode {
 	s := new(kapi.Server)
-	kapi.Handle(s, AcknowledgeAll)
+	n := &newNode{Server: s, t: t}
+	kapi.Handle(s, func(_ *Header, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
+		n.stored = append(n.stored, sequenceIn(req))
+		OnlyResult(resp).BaseOffset = int64(2 * len(n.stored))
+		return nil
+	})
 	kapi.Handle(s, func(_ *Header, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
 		for id := range int32(brokers) {
 			resp.Brokers = append(resp.Brokers, kafka.MetadataResponseBroker{NodeId: id, Host: "memory", Port: 1 + id})
@@ -34,77 +41,76 @@ func startNewNode(t *testing.T, brokers int) newNode {
 		resp.ProducerId = newProducer
 		return nil
 	})
-	return newNode{s, t}
+	return n
 }
 
 // connect asks for the brokers, as clients do.
-func (n newNode) connect() *PipeClient {
+func (n *newNode) connect() *PipeClient {
 	c := NewPipeClient(n.t, n.Server)
 	c.Exchange(kafka.NewMetadataRequest(), 12)
 	return c
 }
 
 // restore passes a batch of another producer.
-func (n newNode) restore() {
+func (n *newNode) restore() {
 	n.Restore("orders", kwire.UUID{}, 0, 0, requestAt(1, 2, 0, "other").TopicData[0].PartitionData[0].Records)
 }
 
-// send sends a batch of newProducer, with two records, on a new connection.
-func (n newNode) send(sequence int32) kerror.Code {
-	c := n.connect()
-	c.Post(RequestFrameOf(requestAt(1, newProducer, sequence, "new"), 9))
-	return c.ProduceCodes(1)[0]
-}
-
-func (n newNode) takeOver() {
+func (n *newNode) takeOver() {
 	n.connect()
 	n.restore()
 }
 
-// A refusal can make KafkaJS store records twice, so only a node among several, after a takeover, may refuse.
-func TestUnknownProducerIsRefusedOnlyAfterATakeover(t *testing.T) {
-	const served, refused = kerror.None, kerror.NotEnoughReplicas
+// sendBatches sends batches of newProducer, with two records each, and returns their codes.
+func sendBatches(c *PipeClient, sequences ...int32) []kerror.Code {
+	for _, sequence := range sequences {
+		c.Post(RequestFrameOf(requestAt(1, newProducer, sequence, "new"), 9))
+	}
+	return c.ProduceCodes(len(sequences))
+}
+
+// A refusal can make KafkaJS store records twice, and fails the calls of a producer that resends on other connections.
+func TestUnknownProducerIsServedAtOnce(t *testing.T) {
 	for name, test := range map[string]struct {
-		brokers   int
-		before    func(newNode)
-		sequences []int32
-		want      []kerror.Code
+		brokers int
+		before  func(*newNode)
 	}{
-		"first batch is overtaken":   {2, newNode.takeOver, []int32{2, 0, 2}, []kerror.Code{refused, served, served}},
-		"producer has been idle":     {2, newNode.takeOver, []int32{7, 7}, []kerror.Code{refused, served}},
-		"restart among several":      {2, newNode.restore, []int32{7}, []kerror.Code{served}},
-		"single node without a log":  {1, func(newNode) {}, []int32{7}, []kerror.Code{served}},
-		"single node restores first": {1, newNode.restore, []int32{7}, []kerror.Code{served}},
-		"single node restores late":  {1, newNode.takeOver, []int32{7}, []kerror.Code{served}},
-		"single node gave out the ID": {
-			brokers:   1,
-			before:    func(n newNode) { n.connect().Exchange(kafka.NewInitProducerIdRequest(), 4) },
-			sequences: []int32{7},
-			want:      []kerror.Code{served},
-		},
-		"log is emptied": {
-			brokers: 2,
-			before: func(n newNode) {
-				n.takeOver()
-				n.send(0)
-				n.Restore("orders", kwire.UUID{}, 0, 0, nil)
-			},
-			sequences: []int32{7},
-			want:      []kerror.Code{served},
-		},
+		"single node without a log":   {1, func(*newNode) {}},
+		"single node restores first":  {1, (*newNode).restore},
+		"single node restores late":   {1, (*newNode).takeOver},
+		"single node gave out the ID": {1, func(n *newNode) { n.connect().Exchange(kafka.NewInitProducerIdRequest(), 4) }},
+		"restart among several":       {2, (*newNode).restore},
+		"takeover":                    {2, (*newNode).takeOver},
+		"log is emptied after a takeover": {2, func(n *newNode) {
+			n.takeOver()
+			sendBatches(n.connect(), 0)
+			n.Restore("orders", kwire.UUID{}, 0, 0, nil)
+		}},
 	} {
 		RunInBubble(t, name, func(t *testing.T) {
 			n := startNewNode(t, test.brokers)
 			test.before(n)
 
-			var got []kerror.Code
-			for _, sequence := range test.sequences {
-				got = append(got, n.send(sequence))
-			}
+			codes := sendBatches(n.connect(), 6)
 
-			if diff := cmp.Diff(test.want, got); diff != "" {
-				t.Errorf("codes (-want +got):\n%s", diff)
+			if codes[0] != kerror.None {
+				t.Errorf("the batch has failed with %v", codes[0])
 			}
 		})
 	}
+}
+
+// The producer loses both responses with its connection. franz-go can then start the next one with the later batch.
+func TestUnknownProducerKeepsItsOrderAcrossConnections(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := startNewNode(t, 2)
+		n.takeOver()
+
+		sendBatches(n.connect(), 6, 8)
+		sendBatches(n.connect(), 8, 6, 8)
+
+		if diff := cmp.Diff([]int32{6, 8}, n.stored); diff != "" {
+			t.Errorf("stored batches (-want +got):\n%s", diff)
+		}
+	})
 }

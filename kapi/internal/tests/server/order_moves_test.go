@@ -27,7 +27,7 @@ type movingPartition struct {
 	dialed  int // the node of the next connection
 	leader  int
 	batches [][]byte
-	stored  []int32 // the sequence numbers of those from handlers
+	stored  []int32 // their sequence numbers
 }
 
 type nodeKey struct{}
@@ -39,17 +39,13 @@ func (p *movingPartition) newServer() *kapi.Server {
 		defer p.mu.Unlock()
 		return context.WithValue(ctx, nodeKey{}, p.dialed)
 	}
-	kapi.Handle(s, func(_ *Header, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
-		resp.Brokers = []kafka.MetadataResponseBroker{{NodeId: 0, Host: "a", Port: 1}, {NodeId: 1, Host: "b", Port: 1}}
-		return nil
-	})
 	kapi.HandleContext(s, func(ctx context.Context, _ *Header, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		if ctx.Value(nodeKey{}) != p.leader {
 			return kerror.NotLeaderOrFollower.Err()
 		}
-		OnlyResult(resp).BaseOffset = int64(len(p.batches))
+		OnlyResult(resp).BaseOffset = int64(len(p.stored))
 		p.batches, p.stored = append(p.batches, req.TopicData[0].PartitionData[0].Records), append(p.stored, sequenceIn(req))
 		if p.flush == 0 {
 			return nil
@@ -82,7 +78,6 @@ func (p *movingPartition) dial(t *testing.T, node int) *slowLink {
 	p.dialed = node
 	p.mu.Unlock()
 	l := &slowLink{PipeClient: NewPipeClient(t, p.servers[node]), codes: make(chan kerror.Code, 10)}
-	l.Exchange(kafka.NewMetadataRequest(), 12) // so that the server lists both nodes
 	go func() {
 		for code := kerror.None; code != ClosedCode; {
 			code = l.ProduceCodes(1)[0]
@@ -148,8 +143,6 @@ func TestOrderWhileLeadersMove(t *testing.T) {
 			if p.servers = [...]*kapi.Server{p.newServer(), p.newServer()}; seed%4 < 2 {
 				p.servers[1] = p.servers[0]
 			}
-			// A node that has never taken over a batch accepts any first number, so the log has another producer's.
-			p.batches = append(p.batches, requestAt(1, 2, 0, "other").TopicData[0].PartitionData[0].Records)
 			j := &javaProducer{links: [...]*slowLink{p.dial(t, 0), p.dial(t, 1)}}
 			links := slices.Clone(j.links[:]) // a request can still arrive on one that the producer has given up
 
@@ -157,7 +150,8 @@ func TestOrderWhileLeadersMove(t *testing.T) {
 				if step == maxSteps {
 					t.Fatalf("the producer is stuck at %v", j.open)
 				}
-				hasFaults := step < faultySteps
+				// Like Kafka, a node accepts any number from an unknown producer. So the first batch meets no fault.
+				hasFaults := step < faultySteps && j.next > int32(len(j.open))
 				switch event, node := r.IntN(100), r.IntN(2); {
 				case event < 25:
 					j.send(batches)
