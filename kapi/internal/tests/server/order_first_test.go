@@ -100,7 +100,8 @@ func TestUnknownProducerIsServedAtOnce(t *testing.T) {
 	}
 }
 
-// The producer loses both responses with its connection. franz-go can then start the next one with the later batch.
+// The node has forgotten the producer, which loses both responses with its connection. franz-go can then start the next one
+// with the later batch. A server that had refused the first two would store that one first.
 func TestUnknownProducerKeepsItsOrderAcrossConnections(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := startNewNode(t, 2)
