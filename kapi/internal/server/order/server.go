@@ -62,6 +62,14 @@ func (s *Server) NoteDeletion(resp kwire.Message) {
 	}
 }
 
+// ExpectBrokers notes that the server has a handler for Metadata.
+func (s *Server) ExpectBrokers() { s.resends.noteBrokers(0) }
+
+// NoteBrokers takes a response to Metadata.
+func (s *Server) NoteBrokers(resp kwire.Message) {
+	s.resends.noteBrokers(byname.Len(byname.Field(resp, "Brokers")))
+}
+
 // NoteProducer takes a request for InitProducerId and its response.
 func (s *Server) NoteProducer(req, resp kwire.Message) {
 	if code, _ := kreflect.ErrorCode(resp); code != kerror.None {

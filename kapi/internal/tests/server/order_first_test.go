@@ -19,20 +19,21 @@ const newProducer = 1 << 40
 // A newNode is a server that has no batch of newProducer.
 type newNode struct {
 	*kapi.Server
-	t      *testing.T
-	stored []int32 // the sequence numbers that its handler has got
+	t       *testing.T
+	brokers int
+	stored  []int32 // the sequence numbers that its handler has got
 }
 
 func startNewNode(t *testing.T, brokers int) *newNode {
 	s := new(kapi.Server)
-	n := &newNode{Server: s, t: t}
+	n := &newNode{Server: s, t: t, brokers: brokers}
 	kapi.Handle(s, func(_ *Header, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
 		n.stored = append(n.stored, sequenceIn(req))
 		OnlyResult(resp).BaseOffset = int64(2 * len(n.stored))
 		return nil
 	})
 	kapi.Handle(s, func(_ *Header, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
-		for id := range int32(brokers) {
+		for id := range int32(n.brokers) {
 			resp.Brokers = append(resp.Brokers, kafka.MetadataResponseBroker{NodeId: id, Host: "memory", Port: 1 + id})
 		}
 		return nil
@@ -69,7 +70,7 @@ func sendBatches(c *PipeClient, sequences ...int32) []kerror.Code {
 	return c.ProduceCodes(len(sequences))
 }
 
-// A refusal can make KafkaJS store records twice, and fails the calls of a producer that resends on other connections.
+// A refusal pauses franz-go, and no batch can be at another node.
 func TestUnknownProducerIsServedAtOnce(t *testing.T) {
 	for name, test := range map[string]struct {
 		brokers int
@@ -79,8 +80,6 @@ func TestUnknownProducerIsServedAtOnce(t *testing.T) {
 		"single node restores first":  {1, (*newNode).restore},
 		"single node restores late":   {1, (*newNode).takeOver},
 		"single node gave out the ID": {1, func(n *newNode) { n.connect().Exchange(kafka.NewInitProducerIdRequest(), 4) }},
-		"restart among several":       {2, (*newNode).restore},
-		"takeover":                    {2, (*newNode).takeOver},
 		"log is emptied after a takeover": {2, func(n *newNode) {
 			n.takeOver()
 			sendBatches(n.connect(), 0)
@@ -100,8 +99,86 @@ func TestUnknownProducerIsServedAtOnce(t *testing.T) {
 	}
 }
 
+// Each list of numbers has its own connection. A batch has two records.
+func TestUnknownProducerAmongSeveralNodes(t *testing.T) {
+	for name, test := range map[string]struct {
+		sent   [][]int32
+		stored []int32
+	}{
+		"starts at 0":                     {[][]int32{{0, 2}}, []int32{0, 2}},
+		"first batch is elsewhere":        {[][]int32{{2, 4, 0, 2, 4}}, []int32{0, 2, 4}},
+		"resends":                         {[][]int32{{6, 8, 6, 8}}, []int32{6, 8}},
+		"resends on another connection":   {[][]int32{{6}, {6}}, []int32{6}},
+		"resends a lower number":          {[][]int32{{8}, {6}, {8}, {6}}, []int32{6}},
+		"starts twice with a later batch": {[][]int32{{6, 8}, {8}, {8, 6, 8}}, []int32{6, 8}},
+		"resends in any order":            {[][]int32{{10, 8, 12, 10, 8}}, []int32{10, 8}},
+		"skips a refused batch once":      {[][]int32{{6, 8, 8, 6, 6, 8}}, []int32{6, 8}},
+		"refused batch is stored by peer": {[][]int32{{6, 8, 8, 8}}, []int32{8}},
+		"rest is resent in any order":     {[][]int32{{6, 10, 8, 12, 10, 8}}, []int32{10, 8}},
+	} {
+		RunInBubble(t, name, func(t *testing.T) {
+			n := startNewNode(t, 2)
+
+			for _, sequences := range test.sent {
+				sendBatches(n.connect(), sequences...)
+			}
+
+			if diff := cmp.Diff(test.stored, n.stored); diff != "" {
+				t.Errorf("stored batches (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
+// A node can take over a partition before any client has asked it for the brokers.
+func TestNodeThatHasListedNoBrokerMayHavePeers(t *testing.T) {
+	for _, brokers := range []int{1, 2} {
+		synctest.Test(t, func(t *testing.T) {
+			n := startNewNode(t, brokers)
+
+			if sendBatches(NewPipeClient(t, n.Server), 6, 8); len(n.stored) > 0 {
+				t.Fatalf("stored %v at once", n.stored)
+			}
+			sendBatches(n.connect(), 8, 6, 8) // the refusal still counts if the node turns out to be alone
+
+			if diff := cmp.Diff([]int32{6, 8}, n.stored); diff != "" {
+				t.Errorf("stored batches with %d brokers (-want +got):\n%s", brokers, diff)
+			}
+		})
+	}
+}
+
+// A node may list only itself while the others are down.
+func TestNodeThatHasListedPeersKeepsThem(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := startNewNode(t, 1)
+		for _, n.brokers = range []int{1, 2, 1} {
+			n.connect()
+		}
+
+		if sendBatches(n.connect(), 6); len(n.stored) > 0 {
+			t.Error("the batch was stored at once")
+		}
+	})
+}
+
+// KafkaJS has no version above 7, and can store records twice after a refusal.
+func TestUnknownProducerIsRefusedFromVersion8(t *testing.T) {
+	for version, want := range map[int16]int{7: 1, 8: 0} {
+		synctest.Test(t, func(t *testing.T) {
+			n := startNewNode(t, 2)
+
+			n.connect().Exchange(requestAt(1, newProducer, 6, "new"), version)
+
+			if len(n.stored) != want {
+				t.Errorf("version %d has stored %d batches, want %d", version, len(n.stored), want)
+			}
+		})
+	}
+}
+
 // The node has forgotten the producer, which loses both responses with its connection. franz-go can then start the next one
-// with the later batch. A server that had refused the first two would store that one first.
+// with the later batch. A server that served any refused batch would store that one first.
 func TestUnknownProducerKeepsItsOrderAcrossConnections(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := startNewNode(t, 2)

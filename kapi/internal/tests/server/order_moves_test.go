@@ -39,6 +39,7 @@ func (p *movingPartition) newServer() *kapi.Server {
 		defer p.mu.Unlock()
 		return context.WithValue(ctx, nodeKey{}, p.dialed)
 	}
+	kapi.Handle(s, func(*Header, *kafka.MetadataRequest, *kafka.MetadataResponse) error { return nil }) // so it may have peers
 	kapi.HandleContext(s, func(ctx context.Context, _ *Header, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
 		p.mu.Lock()
 		defer p.mu.Unlock()
@@ -150,8 +151,7 @@ func TestOrderWhileLeadersMove(t *testing.T) {
 				if step == maxSteps {
 					t.Fatalf("the producer is stuck at %v", j.open)
 				}
-				// Like Kafka, a node accepts any number from an unknown producer. So the first batch meets no fault.
-				hasFaults := step < faultySteps && j.next > int32(len(j.open))
+				hasFaults := step < faultySteps
 				switch event, node := r.IntN(100), r.IntN(2); {
 				case event < 25:
 					j.send(batches)
