@@ -1,6 +1,7 @@
 package records
 
 import (
+	"encoding/binary"
 	"slices"
 	"testing"
 	"time"
@@ -94,6 +95,43 @@ func TestCheckProduce(t *testing.T) {
 		if code, err := CheckProduce(test.data); code != test.want || (err == nil) != (code == kerror.None) {
 			t.Errorf("%s: got %v, %v, want %v", test.name, code, err, test.want)
 		}
+	}
+}
+
+// Kafka 4.4.0 stores such a batch if it is not compressed, and Java's consumer then skips records.
+func TestCheckProduceRejectsWrongOffsetDeltas(t *testing.T) {
+	for _, test := range []struct {
+		name   string
+		base   int64
+		deltas [3]int64
+		want   string
+	}{
+		{"from_1", 0, [3]int64{1, 2, 3}, "records: want offset delta 0, not 1"},
+		{"repeated", 0, [3]int64{0, 0, 2}, "records: want offset delta 1, not 0"},
+		{"swapped", 0, [3]int64{0, 2, 1}, "records: want offset delta 1, not 2"},
+		{"negative", 0, [3]int64{-1, 1, 2}, "records: want offset delta 0, not -1"},
+		{"in_the_next_batch", 0, [3]int64{0, 1, 5}, "records: want offset delta 2, not 5"},
+		{"copied_from_a_log", 100, [3]int64{0, 1, 2}, "records: want base offset 0, not 100"},
+		{"offset_by_the_base", -1, [3]int64{1, 2, 3}, "records: want base offset 0, not -1"},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			b := Batch{Magic: 2, BaseOffset: test.base, Count: 3, LastOffsetDelta: 2, ProducerID: NoProducerID}
+			for _, delta := range test.deltas {
+				b.Payload = append(b.Payload, 12, 0, 0) // the length, attributes and timestamp
+				b.Payload = binary.AppendVarint(b.Payload, delta)
+				b.Payload = append(b.Payload, 1, 1, 0) // no key, value or headers
+			}
+			data, err := b.AppendTo(nil)
+			if err != nil {
+				t.Fatal(err)
+			}
+
+			code, err := CheckProduce(data)
+
+			if code != kerror.InvalidRecord || err == nil || err.Error() != test.want {
+				t.Errorf("got %v, %v, want INVALID_RECORD, %s", code, err, test.want)
+			}
+		})
 	}
 }
 
