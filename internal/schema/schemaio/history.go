@@ -34,7 +34,7 @@ func History(sources []Source) iter.Seq2[Commit, error] {
 		var paths []string
 		for _, s := range sources {
 			if hasHistory(s) {
-				paths = append(paths, pathspec(s))
+				paths = append(paths, pathspec(git.Find(dir), s))
 			}
 		}
 
@@ -68,16 +68,22 @@ func beforeLastChange(repository *git.Repository, revision string, paths []strin
 }
 
 // pathspec returns git's name for a file or directory that contains all of s, a source in a revision.
-// Git matches patterns by other rules, so it gets the directory in which the pattern starts.
-func pathspec(s Source) string {
+// It is the longest part of the path that git can resolve. So it ends before a pattern, which git matches
+// by other rules, or at a submodule, below which git sees no change.
+func pathspec(repository *git.Repository, s Source) string {
 	name, _ := splitArchive(s.Name)
 	name = path.Clean(strings.ReplaceAll(name, `\`, "/"))
-	if i := strings.IndexAny(name, "*?["); i >= 0 {
-		name = path.Dir(name[:i])
+	magic, start := "", "./"
+	if !s.IsRelative() {
+		magic, start, name = ":(top)", "", strings.TrimPrefix(path.Join("/", name), "/")
 	}
 
-	if s.IsRelative() {
-		return "./" + name
+	for !beginsWithDots(path.Base(name)) { // git takes a final ".." for a range of commits
+		bare := strings.TrimSuffix(name, "/")
+		if _, err := repository.Run("rev-parse", "--verify", s.Revision+":"+start+bare); err == nil {
+			break
+		}
+		name, _ = path.Split(bare) // with its slash, the rest matches no symbolic link, whose target can change unseen
 	}
-	return ":(top)" + strings.TrimPrefix(path.Join("/", name), "/")
+	return magic + start + name
 }

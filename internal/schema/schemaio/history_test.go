@@ -3,6 +3,7 @@ package schemaio
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -37,6 +38,7 @@ func TestHistoryHasTheCommitBeforeEachChange(t *testing.T) {
 		{"directory_pattern", "main:app/s*s", []string{"main", schema, added}},
 		{"working_directory", "main:.", []string{"main", schema, added}},
 		{"pattern_at_top", "main:*/schemas", []string{"main", program, schema, added}},
+		{"pattern_in_parent", "main:../*/schemas", []string{"main", program, schema, added}},
 		{"earlier_revision", "v1:./schemas", []string{"v1"}},
 		{"on_disk", "schemas", nil},
 	}
@@ -62,6 +64,62 @@ func TestHistoryHasTheCommitBeforeEachChange(t *testing.T) {
 				t.Errorf("commits differ (-want +got):\n%s", diff)
 			}
 		})
+	}
+}
+
+// Git records only the commit of a submodule, and so reports no change to a path in it.
+func TestHistoryFollowsADirectoryInASubmodule(t *testing.T) {
+	writeFiles(t, map[string]string{"app/sub/s/A.json": "{}", "app/README": ""})
+	t.Chdir("app/sub")
+	commit(t)
+	t.Chdir("../..")
+	commit(t)
+	t.Chdir("app")
+	change := func(dir, name, text string) {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		runGit(t, "-C", dir, "commit", "--quiet", "--all", "--message=change")
+	}
+	want := []string{"main"}
+	for _, text := range []string{"{ }", "{  }"} {
+		change(".", "README", text)
+		want = slices.Insert(want, 1, runGit(t, "rev-parse", "HEAD"))
+		change("sub", "s/A.json", text)
+		runGit(t, "commit", "--quiet", "--all", "--message=move the submodule")
+	}
+
+	for _, source := range []string{"main:./sub", "main:./sub/s", "main:app/sub/s", "main:./sub/s/*.json"} {
+		var got []string
+		for c, err := range History(ParseSources([]string{source})) {
+			if err != nil {
+				t.Fatal(err)
+			}
+			got = append(got, c.Hash)
+		}
+
+		if diff := cmp.Diff(want, got); diff != "" {
+			t.Errorf("%s: commits differ (-want +got):\n%s", source, diff)
+		}
+	}
+}
+
+// The commit before a link has moved is not the last state, because its target may have changed since.
+func TestHistoryEndsAtASymbolicLink(t *testing.T) {
+	repository(t, map[string]string{"a/s/A.json": "{}", "b/s/A.json": "{ }"})
+	for _, target := range []string{"a", "b"} {
+		os.Remove("link")
+		if err := os.Symlink(target, "link"); err != nil {
+			t.Skip("needs symbolic links:", err)
+		}
+		runGit(t, "add", "link")
+		runGit(t, "commit", "--quiet", "--message=link")
+	}
+
+	for c, err := range History(ParseSources([]string{"main:link/s"})) {
+		if c.Hash != "main" || err != nil {
+			t.Errorf("got commit %s and error %v, want only main", c.Hash, err)
+		}
 	}
 }
 
