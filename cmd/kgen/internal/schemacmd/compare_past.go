@@ -3,8 +3,6 @@ package schemacmd
 // This file reads the earlier states of compare's old set, with which -removed checks a version that returns.
 
 import (
-	"fmt"
-	"io"
 	"iter"
 	"slices"
 
@@ -14,12 +12,12 @@ import (
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/schema"
 	"github.com/kgen-go/kgen/internal/schema/schemaio"
-	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // past yields the old set and its earlier states, the latest first, and reads each only on demand.
-// If git fails, past prints the error and ends, as if the history did.
-func (opts *compareOptions) past(stderr io.Writer) iter.Seq[compare.Commit] {
+// At a state that it cannot read, past sets *stop and ends, as if the history did.
+// To skip that state could compare a version with an outdated one.
+func (opts *compareOptions) past(stop *error) iter.Seq[compare.Commit] {
 	return func(yield func(compare.Commit) bool) {
 		var sources base.List
 		_ = sources.Set(opts.sources[0]) // load has accepted it
@@ -29,7 +27,7 @@ func (opts *compareOptions) past(stderr io.Writer) iter.Seq[compare.Commit] {
 				set, err = opts.loadEarlier(c.Sources[:len(sources)], c.Sources[len(sources):])
 			}
 			if err != nil {
-				fmt.Fprintln(stderr, "kgen:", printable.Line(err.Error()))
+				*stop = err
 				return
 			}
 
@@ -41,8 +39,7 @@ func (opts *compareOptions) past(stderr io.Writer) iter.Seq[compare.Commit] {
 }
 
 // loadEarlier returns the sound messages of an earlier state.
-// It reports no errors in that state, because nobody can correct them. It fails only if git does,
-// because to skip an unknown state would compare a version with an outdated one.
+// It reports no errors in that state, because nobody can correct them.
 func (opts *compareOptions) loadEarlier(sources, overlays []schemaio.Source) (*model.Set, error) {
 	read := load.ReadOptions{Accept: slices.Concat(opts.accept, load.LagRules)}
 	found, err := read.Read(sources, overlays)
@@ -50,12 +47,5 @@ func (opts *compareOptions) loadEarlier(sources, overlays []schemaio.Source) (*m
 		read.Only = opts.only
 		found, err = read.Read(sources, overlays)
 	}
-
-	switch {
-	case schemaio.IsUnavailable(err):
-		return nil, err
-	case err != nil:
-		return &model.Set{}, nil
-	}
-	return found.Set, nil
+	return found.Set, err
 }
