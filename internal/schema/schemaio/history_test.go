@@ -167,6 +167,7 @@ func TestHistoryOmitsTheCommitsOfAMergedBranch(t *testing.T) {
 	repository(t, map[string]string{"schemas/A.json": "{}"})
 	added := runGit(t, "rev-parse", "HEAD")
 	runGit(t, "checkout", "--quiet", "-b", "draft")
+	t.Setenv("GIT_COMMITTER_DATE", "2090-01-01T00:00:00Z") // among commits of one second, git lists a first parent first anyway
 	for _, text := range []string{"{ }", "{  }"} {
 		if err := os.WriteFile("schemas/A.json", []byte(text), 0o666); err != nil {
 			t.Fatal(err)

@@ -179,6 +179,7 @@ func TestTracker(t *testing.T) {
 
 		"a restored cluster":                {hasRead, {1, 2, 10, []exchange{older}, lost}},
 		"a restored cluster that caught up": {hasRead, {1, 3, 10, []exchange{older}, lost}},
+		"a restored cluster in epoch 1":     {hasRead, {1, 1, 10, []exchange{{request: "10", records: batchOf(10, 11, 1)}}, lost}},
 		"a restored cluster that ends at the offset": {
 			hasRead,
 			{1, 2, 10, []exchange{{request: "10"}, {request: "end", watermark: 10}}, nil},
