@@ -120,11 +120,11 @@ func generateWire(t *testing.T, schemas string) (*recipe.Recipe, []output.File) 
 		t.Fatal(err)
 	}
 
-	files, err := r.Generate(recipe.Log{To: io.Discard, Format: base.FormatText})
+	result, err := r.Generate(recipe.Log{To: io.Discard, Format: base.FormatText})
 	if err != nil {
 		t.Fatal(err)
 	}
-	return r, files
+	return r, result.Files
 }
 
 func TestStaleFilePolicy(t *testing.T) {
