@@ -6,7 +6,7 @@ import (
 )
 
 // This file recognizes rows of a dump that can be parsed, but would give the wrong bytes:
-// reversed, or too few. dumpReader.readRow rejects them.
+// reversed, or too few. dumpReader.readRow and readDetectedDump reject them.
 
 // hasUnknownByteOrder reports whether a row has groups of several bytes that may be
 // reversed. By default, hexdump and od print 0x6d 0x65 as 656d on most machines.
@@ -19,9 +19,23 @@ func hasUnknownByteOrder(line dumpLine, row dumpRow) bool {
 		return false
 	}
 
-	textDisagrees := row.text != "" && visible(row.text) != visible(string(row.bytes))
-	return !line.colon || textDisagrees
+	return !line.colon || row.text != "" && !row.textAgrees()
 }
+
+// startsWithBytes matches a line whose first word may be an offset, and also whole bytes.
+var startsWithBytes = regexp.MustCompile(`^([[:xdigit:]]{2}){2,}\b`)
+
+// unmarkedRow splits the first line of a dump, and reports whether it may also be plain hex.
+// A heading, a border, 0x or a column of text shows that it is not.
+func unmarkedRow(text string) (line dumpLine, mayBeHex bool) {
+	line, _, _ = splitOffset(1, strings.TrimSpace(text))
+	row := splitRow(line.rest, usualRow)
+	hasText := row.text != "" && (isBorder(row.text[0]) || row.textAgrees())
+	return line, startsWithBytes.MatchString(text) && !hasText
+}
+
+// textAgrees reports whether the text of a row shows its bytes.
+func (r dumpRow) textAgrees() bool { return visible(r.text) == visible(string(r.bytes)) }
 
 // visible returns the characters of text that all tools print unchanged. It omits the
 // placeholders for other bytes: the dot that most tools print, and foreign, the question mark
