@@ -18,7 +18,7 @@
 //
 // The table in resend.go decides which batches are duplicates. It also refuses a gap that follows no
 // failure on its connection, because the missing batches may still be on their way to a former leader.
-// Unless the server is the only broker, that includes a gap before the first batch that it sees from a producer.
+// For a gap before the first batch that the server gets from a producer, see resend_first.go.
 package order
 
 import (
@@ -96,7 +96,7 @@ func readBatches(req kwire.Message, version int16, count int) []arrivedBatch {
 	produced.EachBatch(req, func(p produced.Partition, data []byte) {
 		if rawbatch.Batch(data).HasSequence() {
 			batches[i].read(hasher.Hash(p), data)
-			batches[i].mayBeKafkaJS = version <= lastVersionOfKafkaJS
+			batches[i].version = version
 			i++
 		}
 	})

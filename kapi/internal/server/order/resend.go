@@ -39,9 +39,7 @@ type resendTable struct {
 	issued     recentMap[producerEpoch, uint64] // what InitProducerId has responded with, and the number of the next connection then
 	shared     recentMap[int64, bool]           // the IDs that it has given out twice; producers raise epochs on their own
 	hasCounter bool                             // it has given out an ID that another node or process may have given out too
-
-	servesMetadata bool // it has a handler for that
-	brokers        int  // the most that it has listed
+	brokers    brokerCount
 }
 
 // newConn returns the number for a connection that the server has just accepted.
@@ -86,7 +84,7 @@ func (t *resendTable) start(conn uint64, batches []arrivedBatch, verdicts verdic
 			return errSuperseded
 		case verdicts.has(b.partition):
 		case state == batchSkipsAhead:
-			b.state.noteGap(b.start, conn)
+			b.state.noteGap(b, conn)
 			verdicts[b.partition] = verdict{reason: reasonOvertakes}
 		case state == batchMustWait:
 			verdicts[b.partition] = verdict{reason: reasonStillRunning}
@@ -105,16 +103,13 @@ func (t *resendTable) judge(b *arrivedBatch, conn uint64) (batchState, *receipt)
 		b.state.stored = nil // those of another producer, which had the ID before a restart
 	}
 
-	state, receipt := b.state.judge(b, conn, t.hasCounter, t.mayHavePeers())
+	state, receipt := b.state.judge(b, conn, t.hasCounter, t.brokers)
 	if state != batchIsNew && t.shared.get(b.producer) {
 		b.state = nil
 		return batchIsNew, nil
 	}
 	return state, receipt
 }
-
-// mayHavePeers needs t.mu. A node that has just started can take over a partition before any client asks it for the brokers.
-func (t *resendTable) mayHavePeers() bool { return t.servesMetadata && t.brokers != 1 }
 
 // isIssuedAfter reports whether the server has given out an ID after it accepted a connection newer than conn. It needs t.mu.
 func (t *resendTable) isIssuedAfter(id int64, conn uint64) bool {
@@ -225,5 +220,5 @@ func (t *resendTable) noteIssued(p producerEpoch, isRenewal bool) {
 func (t *resendTable) noteBrokers(count int) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.servesMetadata, t.brokers = true, max(t.brokers, count)
+	t.brokers.note(count)
 }

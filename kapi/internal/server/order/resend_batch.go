@@ -7,9 +7,6 @@ import (
 	"github.com/kgen-go/kgen/kapi/internal/shared/rawbatch"
 )
 
-// lastVersionOfKafkaJS is that of Produce. After a refusal, KafkaJS can resend stored records under new numbers.
-const lastVersionOfKafkaJS = 7
-
 // An arrivedBatch is a batch of an idempotent producer, as it was before a handler could change it.
 type arrivedBatch struct {
 	batchSource
@@ -17,8 +14,8 @@ type arrivedBatch struct {
 
 	// hasCompany means that the request has other data for the partition, which a receipt would cover too.
 	hasCompany bool
-	// mayBeKafkaJS means that the batch is served at once if its producer is unknown.
-	mayBeKafkaJS bool
+	// version is that of the request.
+	version int16
 	// outcome is for resendTable.finish.
 	outcome batchOutcome
 

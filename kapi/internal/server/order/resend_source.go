@@ -28,11 +28,10 @@ type sourceState struct {
 	acknowledgedOn uint64        // the connection of the last one, even if it is forgotten, or 0
 	failedOn       uint64        // the connection on which the latest batch has failed or been refused, or 0
 	fenced         uint64        // the server's newest connection when the last one's epoch got its first receipt
-	lowestGap      int32         // the lowest number that the table has refused, or 0
-	isRefusedAgain bool          // it has last refused a batch on a connection that had failed before
+	gaps           gapHistory    // matters only while the producer is unknown
 	isMixed        bool          // the numbers have gone back, so connections may belong to different producers
 
-	running   int     // the batches that handlers have
+	running   int32   // the batches that handlers have
 	runningOn uint64  // their connection
 	latest    batchID // the last of them
 
@@ -61,30 +60,6 @@ func (s *sourceState) add(b storedBatch, conn, accepted uint64) {
 	s.stored = append(s.stored, b)
 }
 
-// noteGap takes a batch that only the table has refused, and not the backlog of conn.
-func (s *sourceState) noteGap(start int32, conn uint64) {
-	if s.lowestGap == 0 || isLater(s.lowestGap, start) {
-		s.lowestGap = start
-	}
-	s.isRefusedAgain = conn == s.failedOn
-}
-
-// mayStartWith reports whether a batch may be the first of a producer that is unknown. If its number is not 0, the
-// earlier batches may be on their way to a former leader. But they may also have expired, so a resend is served.
-//
-// That is the lowest refused number, on any connection: a Cluster resends on another one, but franz-go can start
-// one with a later batch. That number may never return, and Platformatic's client resends in any order. So after a
-// second refusal, the connection's backlog decides. One is too few, because librdkafka can resend a later batch first.
-func (s *sourceState) mayStartWith(b *arrivedBatch, conn uint64, mayHavePeers bool) bool {
-	switch {
-	case b.start == 0 || b.mayBeKafkaJS:
-		return true
-	case s.lowestGap == 0:
-		return !mayHavePeers
-	}
-	return b.start == s.lowestGap || s.isRefusedAgain && conn == s.failedOn
-}
-
 // finish ends one of the running batches, and wakes those that wait.
 func (s *sourceState) finish() {
 	s.running--
@@ -105,7 +80,7 @@ const (
 	batchSkipsAhead              // it leaves a gap, and is not known to be a resend
 )
 
-func (s *sourceState) judge(b *arrivedBatch, conn uint64, idsMayRepeat, mayHavePeers bool) (batchState, *receipt) {
+func (s *sourceState) judge(b *arrivedBatch, conn uint64, idsMayRepeat bool, brokers brokerCount) (batchState, *receipt) {
 	if s.running > 0 && (conn != s.runningOn || !b.follows(&s.latest) || b.leavesGapAfter(&s.latest)) {
 		return batchMustWait, nil
 	}
@@ -114,7 +89,7 @@ func (s *sourceState) judge(b *arrivedBatch, conn uint64, idsMayRepeat, mayHaveP
 			return batchIsResent, &stored.receipt
 		}
 	}
-	if isUnknown := s.acknowledgedOn == 0 && s.running == 0; isUnknown && !s.mayStartWith(b, conn, mayHavePeers) {
+	if s.isUnknown() && !s.mayStartWith(b, conn, brokers) {
 		return batchSkipsAhead, nil
 	}
 	if len(s.stored) == 0 || idsMayRepeat && s.isMixed {
