@@ -1,6 +1,7 @@
 package server_test
 
 import (
+	"slices"
 	"testing"
 	"testing/synctest"
 
@@ -19,9 +20,10 @@ const newProducer = 1 << 40
 // A newNode is a server that has no batch of newProducer.
 type newNode struct {
 	*kapi.Server
-	t       *testing.T
-	brokers int
-	stored  []int32 // the sequence numbers that its handler has got
+	t        *testing.T
+	brokers  int
+	listings int     // the calls of its handler for Metadata
+	stored   []int32 // the sequence numbers that its handler has got
 }
 
 func startNewNode(t *testing.T, brokers int) *newNode {
@@ -33,9 +35,8 @@ func startNewNode(t *testing.T, brokers int) *newNode {
 		return nil
 	})
 	kapi.Handle(s, func(_ *Header, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
-		for id := range int32(n.brokers) {
-			resp.Brokers = append(resp.Brokers, kafka.MetadataResponseBroker{NodeId: id, Host: "memory", Port: 1 + id})
-		}
+		n.listings++
+		resp.Brokers = listOfBrokers(n.brokers)
 		return nil
 	})
 	kapi.Handle(s, func(_ *Header, _ *kafka.InitProducerIdRequest, resp *kafka.InitProducerIdResponse) error {
@@ -45,6 +46,17 @@ func startNewNode(t *testing.T, brokers int) *newNode {
 	return n
 }
 
+func listOfBrokers(count int) (brokers []kafka.MetadataResponseBroker) {
+	for id := range int32(count) {
+		brokers = append(brokers, kafka.MetadataResponseBroker{NodeId: id, Host: "memory", Port: 1 + id})
+	}
+	return brokers
+}
+
+func batchOfAnotherProducer() []byte {
+	return requestAt(1, 2, 0, "other").TopicData[0].PartitionData[0].Records
+}
+
 // connect asks for the brokers, as clients do.
 func (n *newNode) connect() *PipeClient {
 	c := NewPipeClient(n.t, n.Server)
@@ -52,10 +64,7 @@ func (n *newNode) connect() *PipeClient {
 	return c
 }
 
-// restore passes a batch of another producer.
-func (n *newNode) restore() {
-	n.Restore("orders", kwire.UUID{}, 0, 0, requestAt(1, 2, 0, "other").TopicData[0].PartitionData[0].Records)
-}
+func (n *newNode) restore() { n.Restore("orders", kwire.UUID{}, 0, 0, batchOfAnotherProducer()) }
 
 func (n *newNode) takeOver() {
 	n.connect()
@@ -128,6 +137,51 @@ func TestUnknownProducerAmongSeveralNodes(t *testing.T) {
 			}
 		})
 	}
+}
+
+// Platformatic's client resends each batch on a timer of its own, so the lowest number need not come first.
+func TestUnknownProducerThatResendsInAnyOrderGetsThrough(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := startNewNode(t, 2)
+		c, open := n.connect(), []int32{18, 12, 20}
+
+		for range 10 {
+			open = slices.DeleteFunc(open, func(sequence int32) bool { return sendBatches(c, sequence)[0] == kerror.None })
+		}
+
+		if diff := cmp.Diff([]int32{12, 18, 20}, slices.Sorted(slices.Values(n.stored))); diff != "" {
+			t.Errorf("stored batches (-want +got):\n%s", diff)
+		}
+	})
+}
+
+// That handler may wait for its storage, or panic at a request that no client sends.
+func TestUnknownProducerDoesNotDependOnTheHandlerForMetadata(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := startNewNode(t, 1)
+
+		codes := sendBatches(NewPipeClient(t, n.Server), 6, 6)
+
+		if diff := cmp.Diff([]kerror.Code{kerror.NotEnoughReplicas, kerror.None}, codes); diff != "" {
+			t.Errorf("codes (-want +got):\n%s", diff)
+		}
+		if n.listings > 0 {
+			t.Errorf("the server has called the handler %d times", n.listings)
+		}
+	})
+}
+
+func TestNodeWithoutAHandlerForMetadataHasNoPeers(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := new(kapi.Server)
+		kapi.Handle(s, AcknowledgeAll)
+
+		codes := sendBatches(NewPipeClient(t, s), 6)
+
+		if codes[0] != kerror.None {
+			t.Errorf("the batch has failed with %v", codes[0])
+		}
+	})
 }
 
 // A node can take over a partition before any client has asked it for the brokers.

@@ -11,6 +11,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/google/go-cmp/cmp"
+
 	"github.com/kgen-go/kgen/gen/kafka"
 	"github.com/kgen-go/kgen/kapi"
 	. "github.com/kgen-go/kgen/kapi/internal/tests/kapitest"
@@ -39,7 +41,10 @@ func (p *movingPartition) newServer() *kapi.Server {
 		defer p.mu.Unlock()
 		return context.WithValue(ctx, nodeKey{}, p.dialed)
 	}
-	kapi.Handle(s, func(*Header, *kafka.MetadataRequest, *kafka.MetadataResponse) error { return nil }) // so it may have peers
+	kapi.Handle(s, func(_ *Header, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
+		resp.Brokers = listOfBrokers(len(p.servers))
+		return nil
+	})
 	kapi.HandleContext(s, func(ctx context.Context, _ *Header, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
 		p.mu.Lock()
 		defer p.mu.Unlock()
@@ -87,6 +92,51 @@ func (p *movingPartition) dial(t *testing.T, node int) *slowLink {
 	}()
 	synctest.Wait()
 	return l
+}
+
+// acknowledges sends a batch, and reports whether the node has acknowledged it.
+func (l *slowLink) acknowledges(sequence int32) bool {
+	l.Post(sequencedFrame(sequence))
+	return <-l.codes == kerror.None
+}
+
+// A producer sends its second batch to the new leader before the first has failed at the former one.
+func TestFirstBatchIsNotOvertakenWhenItsLeaderMoves(t *testing.T) {
+	for name, test := range map[string]struct {
+		isEmpty        bool // so a takeover restores nothing
+		hasJustStarted bool // no client has asked the new leader for Metadata
+		hasFailedBoth  bool // it did so on the same connection, before it took over; librdkafka can then resend the second first
+	}{
+		"log of another producer": {},
+		"empty partition":         {isEmpty: true},
+		"node has just started":   {hasJustStarted: true},
+		"second is resent first":  {hasFailedBoth: true},
+	} {
+		RunInBubble(t, name, func(t *testing.T) {
+			p := new(movingPartition)
+			p.servers = [...]*kapi.Server{p.newServer(), p.newServer()}
+			if !test.isEmpty {
+				p.batches = append(p.batches, batchOfAnotherProducer())
+			}
+			former, leader := p.dial(t, 0), p.dial(t, 1)
+			if !test.hasJustStarted {
+				NewPipeClient(t, p.servers[1]).Exchange(kafka.NewMetadataRequest(), 12)
+			}
+			if test.hasFailedBoth && (leader.acknowledges(0) || leader.acknowledges(1)) {
+				t.Fatal("a follower has acknowledged a batch")
+			}
+			p.move()
+
+			got := []bool{leader.acknowledges(1), former.acknowledges(0), leader.acknowledges(0), leader.acknowledges(1)}
+
+			if diff := cmp.Diff([]bool{false, false, true, true}, got); diff != "" {
+				t.Errorf("acknowledgments (-want +got):\n%s", diff)
+			}
+			if diff := cmp.Diff([]int32{0, 1}, p.stored); diff != "" {
+				t.Errorf("stored batches (-want +got):\n%s", diff)
+			}
+		})
+	}
 }
 
 // A javaProducer sends a new batch to the leader that it knows, even if another node has earlier ones.
