@@ -6,6 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/go-cmp/cmp"
+
 	"github.com/kgen-go/kgen/kerror"
 )
 
@@ -98,38 +100,92 @@ func TestCheckProduce(t *testing.T) {
 	}
 }
 
+// withOffsetDeltas returns a batch whose header is right for its number of records, whatever their deltas.
+func withOffsetDeltas(t *testing.T, codec Codec, base int64, deltas []int64) []byte {
+	t.Helper()
+	var payload []byte
+	for _, delta := range deltas {
+		payload = append(payload, 12, 0, 0) // the length, attributes and timestamp
+		payload = binary.AppendVarint(payload, delta)
+		payload = append(payload, 1, 1, 0) // no key, value or headers
+	}
+	if codec != None {
+		payload = compressed(t, codec, 0, payload)
+	}
+
+	batch := Batch{
+		Magic:           2,
+		Attributes:      Attributes(codec),
+		BaseOffset:      base,
+		LastOffsetDelta: int32(len(deltas) - 1),
+		ProducerID:      NoProducerID,
+		Count:           int32(len(deltas)),
+		Payload:         payload,
+	}
+	data, err := batch.AppendTo(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return data
+}
+
 // Kafka 4.4.0 stores such a batch if it is not compressed, and Java's consumer then skips records.
 func TestCheckProduceRejectsWrongOffsetDeltas(t *testing.T) {
-	for _, test := range []struct {
+	tests := []struct {
 		name   string
 		base   int64
-		deltas [3]int64
+		deltas []int64
 		want   string
 	}{
-		{"from_1", 0, [3]int64{1, 2, 3}, "records: want offset delta 0, not 1"},
-		{"repeated", 0, [3]int64{0, 0, 2}, "records: want offset delta 1, not 0"},
-		{"swapped", 0, [3]int64{0, 2, 1}, "records: want offset delta 1, not 2"},
-		{"negative", 0, [3]int64{-1, 1, 2}, "records: want offset delta 0, not -1"},
-		{"in_the_next_batch", 0, [3]int64{0, 1, 5}, "records: want offset delta 2, not 5"},
-		{"copied_from_a_log", 100, [3]int64{0, 1, 2}, "records: want base offset 0, not 100"},
-		{"offset_by_the_base", -1, [3]int64{1, 2, 3}, "records: want base offset 0, not -1"},
-	} {
-		t.Run(test.name, func(t *testing.T) {
-			b := Batch{Magic: 2, BaseOffset: test.base, Count: 3, LastOffsetDelta: 2, ProducerID: NoProducerID}
-			for _, delta := range test.deltas {
-				b.Payload = append(b.Payload, 12, 0, 0) // the length, attributes and timestamp
-				b.Payload = binary.AppendVarint(b.Payload, delta)
-				b.Payload = append(b.Payload, 1, 1, 0) // no key, value or headers
-			}
-			data, err := b.AppendTo(nil)
-			if err != nil {
-				t.Fatal(err)
+		{"only_record", 0, []int64{1}, "records: want offset delta 0, not 1"},
+		{"from_1", 0, []int64{1, 2, 3}, "records: want offset delta 0, not 1"},
+		{"all_zero", 0, []int64{0, 0, 0}, "records: want offset delta 1, not 0"},
+		{"repeated", 0, []int64{0, 0, 2}, "records: want offset delta 1, not 0"},
+		{"swapped", 0, []int64{0, 2, 1}, "records: want offset delta 1, not 2"},
+		{"descending", 0, []int64{2, 1, 0}, "records: want offset delta 0, not 2"},
+		{"negative", 0, []int64{-1, 1, 2}, "records: want offset delta 0, not -1"},
+		{"middle_in_the_next_batch", 0, []int64{0, 5, 2}, "records: want offset delta 1, not 5"},
+		{"last_in_the_next_batch", 0, []int64{0, 1, 5}, "records: want offset delta 2, not 5"},
+		{"copied_from_a_log", 100, []int64{0, 1, 2}, "records: want base offset 0, not 100"},
+		{"offset_by_the_base", -1, []int64{1, 2, 3}, "records: want base offset 0, not -1"},
+	}
+	for _, codec := range codecs {
+		for _, test := range tests {
+			t.Run(codec.String()+"/"+test.name, func(t *testing.T) {
+				data := withOffsetDeltas(t, codec, test.base, test.deltas)
+
+				code, err := CheckProduce(data)
+
+				if code != kerror.InvalidRecord || err == nil || err.Error() != test.want {
+					t.Errorf("got %v, %v, want INVALID_RECORD, %s", code, err, test.want)
+				}
+			})
+		}
+	}
+}
+
+// One producer counts its records from 1, and another writes next. Neither may get an offset of the other.
+func TestCheckedBatchesShareNoOffset(t *testing.T) {
+	for _, codec := range codecs {
+		t.Run(codec.String(), func(t *testing.T) {
+			var log Log
+			for _, deltas := range [][]int64{{1}, {0, 1, 2}} {
+				batch := withOffsetDeltas(t, codec, 0, deltas)
+				if code, _ := CheckProduce(batch); code != kerror.None {
+					continue
+				}
+				if _, err := log.Append(batch); err != nil {
+					t.Fatal(err)
+				}
 			}
 
-			code, err := CheckProduce(data)
+			var offsets []int64
+			for _, rec := range mustCollect(t, log.From(0, 1<<20)) {
+				offsets = append(offsets, rec.Offset)
+			}
 
-			if code != kerror.InvalidRecord || err == nil || err.Error() != test.want {
-				t.Errorf("got %v, %v, want INVALID_RECORD, %s", code, err, test.want)
+			if d := cmp.Diff([]int64{0, 1, 2}, offsets); d != "" {
+				t.Errorf("offsets in the log (-want +got):\n%s", d)
 			}
 		})
 	}
