@@ -1,12 +1,13 @@
 package input
 
 import (
+	"fmt"
 	"regexp"
 	"strings"
 )
 
 // This file recognizes rows of a dump that can be parsed, but would give the wrong bytes:
-// reversed, or too few. dumpReader.readRow and readDetectedDump reject them.
+// reversed, or too few. dumpReader.readRow and checkFirstOffset reject them.
 
 // hasUnknownByteOrder reports whether a row has groups of several bytes that may be
 // reversed. By default, hexdump and od print 0x6d 0x65 as 656d on most machines.
@@ -22,13 +23,37 @@ func hasUnknownByteOrder(line dumpLine, row dumpRow) bool {
 	return !line.colon || row.text != "" && !row.textAgrees()
 }
 
-// startsWithBytes matches a line whose first word may be an offset, and also whole bytes.
-var startsWithBytes = regexp.MustCompile(`^([[:xdigit:]]{2}){2,}\b`)
+// hexOrDump begins the format of an error about text whose first word may be bytes or an offset.
+const hexOrDump = "this may be hex or a dump, because %.30q may be bytes or an offset; " +
+	"if it is hex, write it on one line, with only single spaces between the groups; "
 
-// unmarkedRow splits the first line of a dump, and reports whether it may also be plain hex.
+// wiresharkStart is how Wireshark begins the bytes that it copies as a dump, with or without text.
+const wiresharkStart = "0000   "
+
+// checkFirstOffset rejects a valid dump that may also be plain hex, whose first group would be lost.
+// Unless the first line settles that, the offset of a later line must confirm the first.
+func checkFirstOffset(dump string) error {
+	line, mayBeHex := firstRow(dump)
+	if !mayBeHex || strings.HasPrefix(dump, wiresharkStart) {
+		return nil
+	}
+
+	_, laterLines, _ := strings.Cut(dump, "\n")
+	hasSecondOffset := strings.ContainsAny(laterLines, hexDigits)
+	if line.rest != "" && hasSecondOffset {
+		return nil
+	}
+	return fmt.Errorf(hexOrDump+"if it is a dump, keep only the bytes", line.offset)
+}
+
+// startsWithBytes matches a line whose first word may be an offset, and also whole bytes.
+var startsWithBytes = regexp.MustCompile(`^([[:xdigit:]]{2}){2,}:?\|?(\s|$)`)
+
+// firstRow splits the first line of a dump, and reports whether it may also be plain hex.
 // A heading, a border, 0x or a column of text shows that it is not.
-func unmarkedRow(text string) (line dumpLine, mayBeHex bool) {
-	line, _, _ = splitOffset(1, strings.TrimSpace(text))
+func firstRow(dump string) (line dumpLine, mayBeHex bool) {
+	text, _, _ := strings.Cut(dump, "\n")
+	line, _, _ = splitOffset(1, strings.TrimSpace(text)) // it fails only for a border
 	row := splitRow(line.rest, usualRow)
 	hasText := row.text != "" && (isBorder(row.text[0]) || row.textAgrees())
 	return line, startsWithBytes.MatchString(text) && !hasText
