@@ -390,6 +390,10 @@
 // -in base64. Base64 that has only lowercase letters needs that flag too, because such text
 // is more often a word.
 //
+// Decode refuses a single row of a dump if the row has no text after its bytes, or has stale
+// text without borders such as |...|, because its offset could also be bytes. Pass -in dump
+// to read it.
+//
 // Decode recognizes a record batch outside a message only as raw bytes, so convert it first
 // with "xxd -r -p" or "base64 -d". It accepts the zeros that end a preallocated segment.
 //
@@ -479,8 +483,8 @@
 //
 // Write another repository as an absolute path, or begin it with ./ or ../, so that kgen can
 // tell it from a branch name with a slash. Kgen follows symbolic links within a revision, and
-// reads submodules that are checked out. It applies neither git attributes nor filters such as
-// Git LFS.
+// reads submodules that are checked out. A path or pattern that leads into any other submodule
+// is an error. Kgen applies neither git attributes nor filters such as Git LFS.
 //
 // Overlays:
 //

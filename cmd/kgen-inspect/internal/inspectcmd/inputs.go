@@ -19,6 +19,10 @@ not mix uppercase and lowercase, such as AAAAAAAA, are read as hex unless you pa
 -in base64. Base64 that has only lowercase letters needs that flag too, because such text
 is more often a word.
 
+Decode refuses a single row of a dump if the row has no text after its bytes, or has stale
+text without borders such as |...|, because its offset could also be bytes. Pass -in dump
+to read it.
+
 Decode recognizes a record batch outside a message only as raw bytes, so convert it first
 with "xxd -r -p" or "base64 -d". It accepts the zeros that end a preallocated segment.
 
