@@ -31,18 +31,13 @@ func History(sources []Source) iter.Seq2[Commit, error] {
 		dir, revision := sources[first].Path, sources[first].Revision
 		hasHistory := func(s Source) bool { return s.Path == dir && s.Revision == revision }
 
-		var paths []string
-		for _, s := range sources {
-			if hasHistory(s) {
-				paths = append(paths, pathspec(git.Find(dir), s))
-			}
-		}
-
 		for state := revision; state != ""; {
+			var followed []Source
 			earlier := slices.Clone(sources)
 			for i, s := range sources {
 				if hasHistory(s) {
 					earlier[i].Revision = state
+					followed = append(followed, earlier[i])
 				}
 			}
 			if !yield(Commit{Hash: state, Sources: earlier}, nil) {
@@ -50,7 +45,7 @@ func History(sources []Source) iter.Seq2[Commit, error] {
 			}
 
 			var err error
-			if state, err = beforeLastChange(git.Find(dir), state, paths); err != nil {
+			if state, err = beforeLastChange(git.Find(dir), state, followed); err != nil {
 				yield(Commit{}, err)
 				return
 			}
@@ -58,32 +53,46 @@ func History(sources []Source) iter.Seq2[Commit, error] {
 	}
 }
 
-// beforeLastChange returns the first parent of the last commit of a revision that changed the paths, or "".
-func beforeLastChange(repository *git.Repository, revision string, paths []string) (string, error) {
-	change, err := repository.Run(append([]string{"rev-list", "--first-parent", "--max-count=1", revision, "--"}, paths...)...)
+// beforeLastChange returns the first parent of the last commit of a revision that changed its sources, or "".
+func beforeLastChange(repository *git.Repository, revision string, sources []Source) (string, error) {
+	args := []string{"rev-list", "--first-parent", "--max-count=1", revision, "--"}
+	for _, s := range sources {
+		spec, err := pathspec(repository, s)
+		if err != nil {
+			return "", err
+		}
+		args = append(args, spec)
+	}
+
+	change, err := repository.Run(args...)
 	if change == "" || err != nil {
 		return "", err
 	}
 	return repository.Run("rev-list", "--first-parent", "--max-count=1", "--skip=1", change, "--")
 }
 
-// pathspec returns git's name for a file or directory that contains all of s, a source in a revision.
-// It is the longest part of the path that git can resolve. So it ends before a pattern, which git matches
-// by other rules, or at a submodule, below which git sees no change.
-func pathspec(repository *git.Repository, s Source) string {
+// pathspec returns git's name for a file, directory or submodule that contains all of s, a source in a revision.
+// Git matches patterns by other rules, so it gets the directory in which the pattern starts.
+// It sees no change below a submodule, so the name ends there.
+func pathspec(repository *git.Repository, s Source) (string, error) {
 	name, _ := splitArchive(s.Name)
 	name = path.Clean(strings.ReplaceAll(name, `\`, "/"))
-	magic, start := "", "./"
+	if i := strings.IndexAny(name, "*?["); i >= 0 {
+		name = path.Dir(name[:i])
+	}
+	start := "./"
 	if !s.IsRelative() {
-		magic, start, name = ":(top)", "", strings.TrimPrefix(path.Join("/", name), "/")
+		start, name = ":(top)", strings.TrimPrefix(path.Join("/", name), "/")
 	}
 
-	for !beginsWithDots(path.Base(name)) { // git takes a final ".." for a range of commits
-		bare := strings.TrimSuffix(name, "/")
-		if _, err := repository.Run("rev-parse", "--verify", s.Revision+":"+start+bare); err == nil {
-			break
+	for dir := path.Dir(name); !beginsWithDots(path.Base(dir)); dir = path.Dir(dir) {
+		entry, err := repository.Run("ls-tree", s.Revision, "--", start+dir)
+		if err != nil {
+			return "", err
 		}
-		name, _ = path.Split(bare) // with its slash, the rest matches no symbolic link, whose target can change unseen
+		if isSubmodule := strings.HasPrefix(entry, "160000 "); isSubmodule {
+			return start + dir, nil
+		}
 	}
-	return magic + start + name
+	return start + name, nil
 }
