@@ -3,8 +3,11 @@ package schemacmd
 // This file reads the earlier states of compare's old set, with which -removed checks a version that returns.
 
 import (
+	"fmt"
+	"io"
 	"iter"
 	"slices"
+	"strings"
 
 	"github.com/kgen-go/kgen/cmd/internal/base"
 	"github.com/kgen-go/kgen/cmd/internal/load"
@@ -12,6 +15,7 @@ import (
 	"github.com/kgen-go/kgen/internal/model"
 	"github.com/kgen-go/kgen/internal/schema"
 	"github.com/kgen-go/kgen/internal/schema/schemaio"
+	"github.com/kgen-go/kgen/internal/text/printable"
 )
 
 // past yields the old set and its earlier states, the latest first, and reads each only on demand.
@@ -35,6 +39,13 @@ func (opts *compareOptions) past(stop *error) iter.Seq[compare.Commit] {
 				return
 			}
 		}
+	}
+}
+
+// printStop says why past has ended early. The error can have a command to paste on a line of its own.
+func printStop(stderr io.Writer, stop error) {
+	for line := range strings.Lines("the search of earlier commits has stopped: " + base.ErrorText(stop)) {
+		fmt.Fprintln(stderr, "kgen:", printable.Line(strings.TrimSpace(line)))
 	}
 }
 
