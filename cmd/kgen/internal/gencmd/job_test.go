@@ -1,7 +1,9 @@
 package gencmd
 
 import (
+	"errors"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"testing"
@@ -10,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kgen-go/kgen/cmd/internal/base"
+	"github.com/kgen-go/kgen/cmd/internal/load"
 	"github.com/kgen-go/kgen/cmd/kgen/internal/recipe"
 	"github.com/kgen-go/kgen/internal/codegen/output"
 )
@@ -126,6 +129,71 @@ func generateWire(t *testing.T, schemas string) (*recipe.Recipe, []output.File) 
 	}
 	return r, result.Files
 }
+
+// A second read would hang at a named pipe, and its failure could hide a dropped version.
+func TestCheckReadsEachSchemaOnce(t *testing.T) {
+	for name, test := range map[string]struct {
+		valid string // the package was generated from the versions 0-1
+		mode  mode
+		want  error
+	}{
+		"up_to_date":       {valid: "0-1", mode: mode{check: true}},
+		"newer_in_report":  {valid: "0-2", mode: mode{check: true, report: base.FormatText}},
+		"dropped":          {valid: "1", mode: mode{check: true}, want: base.ErrFound},
+		"dropped_in_diff":  {valid: "1", mode: mode{diff: true}, want: base.ErrFound},
+		"both_in_a_report": {valid: "1-2", mode: mode{check: true, report: base.FormatText}, want: base.ErrFound},
+	} {
+		t.Run(name, func(t *testing.T) {
+			setUnderGoGenerate(t, false)
+			enterRepository(t)
+			r, err := recipe.Parse("wire", []string{"-schemas", "embedded:own", "-versions", "Job=0-1"}, nil)
+			if err != nil {
+				t.Fatal(err)
+			}
+			job := packageJob{dir: "wire", origin: fromDirective, recipe: r}
+			std := base.Stdio{Out: io.Discard, Err: io.Discard}
+			embedJob(t, "0-1")
+			if err := job.generate(mode{update: true, format: base.FormatText}, std); err != nil {
+				t.Fatal(err)
+			}
+			opened := embedJob(t, test.valid)
+			test.mode.format = base.FormatText
+
+			err = job.generate(test.mode, std)
+
+			if got := opened["own/Job.json"]; got != 1 || !errors.Is(err, test.want) {
+				t.Errorf("got %d reads and error %v, want 1 read and error %v", got, err, test.want)
+			}
+		})
+	}
+}
+
+// embedJob replaces the built-in schemas with the set "own". The result counts how often each file is opened.
+func embedJob(t *testing.T, validVersions string) map[string]int {
+	text := `{"type": "data", "name": "Job", "validVersions": "` + validVersions + `", "flexibleVersions": "none", "fields": []}`
+	counter := openCounter{
+		files:  fstest.MapFS{"own/Job.json": {Data: []byte(text)}},
+		opened: map[string]int{},
+	}
+
+	original := load.BuiltIn
+	t.Cleanup(func() { load.BuiltIn = original })
+	load.BuiltIn = counter
+	return counter.opened
+}
+
+type openCounter struct {
+	files  fs.FS
+	opened map[string]int
+}
+
+func (c openCounter) Open(name string) (fs.File, error) {
+	c.opened[name]++
+	return c.files.Open(name)
+}
+
+// Stat keeps [fs.Stat] from opening the file.
+func (c openCounter) Stat(name string) (fs.FileInfo, error) { return fs.Stat(c.files, name) }
 
 func TestStaleFilePolicy(t *testing.T) {
 	// The values of want.
