@@ -483,8 +483,10 @@
 //
 // Write another repository as an absolute path, or begin it with ./ or ../, so that kgen can
 // tell it from a branch name with a slash. Kgen follows symbolic links within a revision, and
-// reads submodules that are checked out. A path or pattern that leads into any other submodule
-// is an error. Kgen applies neither git attributes nor filters such as Git LFS.
+// reads submodules that are checked out. A path or pattern that leads into any other submodule,
+// or into one whose clone lacks the recorded commit, is an error. To avoid a submodule without
+// schemas, list your directories in place of the pattern. Kgen applies neither git attributes
+// nor filters such as Git LFS.
 //
 // Overlays:
 //
