@@ -390,9 +390,9 @@
 // -in base64. Base64 that has only lowercase letters needs that flag too, because such text
 // is more often a word.
 //
-// Decode refuses a single row of a dump if the row has no text after its bytes, or has stale
-// text without borders such as |...|, because its offset could also be bytes. Pass -in dump
-// to read it.
+// Pass -in dump for a single row of a dump that has no text after its bytes, or whose text
+// differs from them and is not between bars. Its offset could also be bytes, so decode usually
+// refuses such a row. If only one space follows the offset, decode reads the row as hex.
 //
 // Decode recognizes a record batch outside a message only as raw bytes, so convert it first
 // with "xxd -r -p" or "base64 -d". It accepts the zeros that end a preallocated segment.

@@ -25,7 +25,7 @@ func hasUnknownByteOrder(line dumpLine, row dumpRow) bool {
 
 // hexOrDump begins the format of an error about text whose first word may be bytes or an offset.
 const hexOrDump = "this may be hex or a dump, because %.30q may be bytes or an offset; " +
-	"if it is hex, write it on one line, with only single spaces between the groups; "
+	"if it is hex, write it on one line, with one space and no other character between the groups; "
 
 // wiresharkStart is how Wireshark begins the bytes that it copies as a dump, with or without text.
 const wiresharkStart = "0000   "

@@ -10,7 +10,7 @@ import (
 
 // The advice for each reading.
 const (
-	oneLine   = "if it is hex, write it on one line, with only single spaces between the groups"
+	oneLine   = "if it is hex, write it on one line, with one space and no other character between the groups"
 	keepBytes = "if it is a dump, keep only the bytes"
 )
 

@@ -80,7 +80,7 @@ func namesNodeZero() {
 }
 
 func needsSource() {
-	_ = kafka.CreateTopicsResponseCreatableTopicConfigs{Name: "retention.ms"} // want CreateTopicsResponseCreatableTopicConfigs.ConfigSource is never set, and Java's admin client rejects both 0 and the default -1; set it to the setting's source, such as 1 if it was set for the topic, or 5 if it is a default [default] no fix
+	_ = kafka.CreateTopicsResponseCreatableTopicConfigs{Name: "retention.ms"} // want CreateTopicsResponseCreatableTopicConfigs.ConfigSource is never set, and Java's admin client rejects the default -1, and in CreateTopics also 0; set it to the setting's source, such as 1 if it was set for the topic, or 5 if it is a default [default] no fix
 	_ = kafka.DescribeConfigsResponseResourceResult{Name: "retention.ms"}     // want or 5 if it is a default [default] no fix
 
 	_ = kafka.CreateTopicsResponseCreatableTopicConfigs{Name: "retention.ms", ConfigSource: 1}
@@ -88,8 +88,8 @@ func needsSource() {
 }
 
 func needsCount() {
-	_ = kafka.CreateTopicsResponseCreatableTopicResult{ReplicationFactor: 1} // want CreateTopicsResponseCreatableTopicResult.NumPartitions is never set, and the default -1 is right only in a failed result; in a successful one, set the actual number [default] no fix
-	_ = kafka.CreateTopicsResponseCreatableTopicResult{NumPartitions: 1}     // want ReplicationFactor is never set, and the default -1 is right only in a failed result; in a successful one, set the actual number [default] no fix
+	_ = kafka.CreateTopicsResponseCreatableTopicResult{ReplicationFactor: 1} // want CreateTopicsResponseCreatableTopicResult.NumPartitions is never set, so it is 0; set it to the actual number in a successful result, and to the default -1 in a failed one [default] no fix
+	_ = kafka.CreateTopicsResponseCreatableTopicResult{NumPartitions: 1}     // want ReplicationFactor is never set, so it is 0; set it to the actual number in a successful result, and to the default -1 in a failed one [default] no fix
 
 	_ = kafka.CreateTopicsResponseCreatableTopicResult{NumPartitions: 1, ReplicationFactor: 1}
 	_ = kafka.CreateTopicsResponseCreatableTopicResult{ErrorCode: 36, NumPartitions: -1, ReplicationFactor: -1}
