@@ -55,7 +55,8 @@ func History(sources []Source) iter.Seq2[Commit, error] {
 
 // beforeLastChange returns the first parent of the last commit of a revision that changed its sources, or "".
 func beforeLastChange(repository *git.Repository, revision string, sources []Source) (string, error) {
-	args := []string{"rev-list", "--first-parent", "--max-count=1", revision, "--"}
+	// The filters of a commit graph omit the changes to a submodule that has ignore = all.
+	args := []string{"-c", "core.commitGraph=false", "rev-list", "--first-parent", "--max-count=1", revision, "--"}
 	for _, s := range sources {
 		spec, err := pathspec(repository, s)
 		if err != nil {
@@ -71,9 +72,16 @@ func beforeLastChange(repository *git.Repository, revision string, sources []Sou
 	return repository.Run("rev-list", "--first-parent", "--max-count=1", "--skip=1", change, "--")
 }
 
+// The modes that git ls-tree prints.
+const (
+	linkMode      = "120000"
+	submoduleMode = "160000"
+)
+
 // pathspec returns git's name for a file, directory or submodule that contains all of s, a source in a revision.
 // Git matches patterns by other rules, so it gets the directory in which the pattern starts.
-// It sees no change below a submodule, so the name ends there.
+// It sees no change below a submodule, so the name ends there. A symbolic link can lead anywhere,
+// so a path through one gives the whole repository.
 func pathspec(repository *git.Repository, s Source) (string, error) {
 	name, _ := splitArchive(s.Name)
 	name = path.Clean(strings.ReplaceAll(name, `\`, "/"))
@@ -85,13 +93,16 @@ func pathspec(repository *git.Repository, s Source) (string, error) {
 		start, name = ":(top)", strings.TrimPrefix(path.Join("/", name), "/")
 	}
 
-	for dir := path.Dir(name); !beginsWithDots(path.Base(dir)); dir = path.Dir(dir) {
+	for dir := name; !beginsWithDots(path.Base(dir)); dir = path.Dir(dir) {
 		entry, err := repository.Run("ls-tree", s.Revision, "--", start+dir)
 		if err != nil {
 			return "", err
 		}
-		if isSubmodule := strings.HasPrefix(entry, "160000 "); isSubmodule {
+		switch mode, _, _ := strings.Cut(entry, " "); mode {
+		case submoduleMode:
 			return start + dir, nil
+		case linkMode:
+			return ":(top)", nil
 		}
 	}
 	return start + name, nil

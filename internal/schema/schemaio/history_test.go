@@ -89,38 +89,70 @@ func TestHistoryFollowsADirectoryInASubmodule(t *testing.T) {
 		runGit(t, "commit", "--quiet", "--all", "--message=move the submodule")
 	}
 
-	for _, source := range []string{"main:./sub", "main:./sub/s", "main:app/sub/s", "main:./sub/s/*.json"} {
-		var got []string
-		for c, err := range History(ParseSources([]string{source})) {
-			if err != nil {
-				t.Fatal(err)
-			}
-			got = append(got, c.Hash)
-		}
+	// The filters of this graph omit the submodule's changes.
+	if err := os.WriteFile("../.gitmodules", []byte("[submodule \"sub\"]\npath = app/sub\nignore = all\n"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	runGit(t, "commit-graph", "write", "--reachable", "--changed-paths")
 
-		if diff := cmp.Diff(want, got); diff != "" {
+	for _, source := range []string{"main:./sub", "main:./sub/s", "main:app/sub/s", "main:./sub/s/*.json"} {
+		if diff := cmp.Diff(want, hashesOf(t, source)); diff != "" {
 			t.Errorf("%s: commits differ (-want +got):\n%s", source, diff)
 		}
 	}
 }
 
-// The commit before a link has moved is not the last state, because its target may have changed since.
-func TestHistoryEndsAtASymbolicLink(t *testing.T) {
-	repository(t, map[string]string{"a/s/A.json": "{}", "b/s/A.json": "{ }"})
-	for _, target := range []string{"a", "b"} {
-		os.Remove("link")
-		if err := os.Symlink(target, "link"); err != nil {
-			t.Skip("needs symbolic links:", err)
-		}
-		runGit(t, "add", "link")
-		runGit(t, "commit", "--quiet", "--message=link")
+// Git reports no change to a link if only its target changes.
+func TestHistoryHasEveryCommitBehindASymbolicLink(t *testing.T) {
+	repository(t, map[string]string{"real/s/A.json": "{}"})
+	added := runGit(t, "rev-parse", "HEAD")
+	if err := os.Symlink("real", "link"); err != nil {
+		t.Skip("needs symbolic links:", err)
 	}
+	runGit(t, "add", "link")
+	runGit(t, "commit", "--quiet", "--message=link")
+	want := []string{"main", runGit(t, "rev-parse", "HEAD"), added}
+	if err := os.WriteFile("real/s/A.json", []byte("{ }"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	runGit(t, "commit", "--quiet", "--all", "--message=change the target")
 
-	for c, err := range History(ParseSources([]string{"main:link/s"})) {
-		if c.Hash != "main" || err != nil {
-			t.Errorf("got commit %s and error %v, want only main", c.Hash, err)
+	for _, source := range []string{"main:link", "main:link/s", "main:./link/*/*.json"} {
+		if diff := cmp.Diff(want, hashesOf(t, source)); diff != "" {
+			t.Errorf("%s: commits differ (-want +got):\n%s", source, diff)
 		}
 	}
+}
+
+func TestHistoryIgnoresTheUsersSettingsForPathspecs(t *testing.T) {
+	repository(t, map[string]string{"app/s/A.json": "{}"})
+	want := []string{"main", runGit(t, "rev-parse", "HEAD")}
+	if err := os.WriteFile("app/s/A.json", []byte("{ }"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	runGit(t, "commit", "--quiet", "--all", "--message=change")
+
+	for _, variable := range []string{"GIT_LITERAL_PATHSPECS", "GIT_GLOB_PATHSPECS", "GIT_ICASE_PATHSPECS"} {
+		t.Run(variable, func(t *testing.T) {
+			t.Setenv(variable, "1")
+
+			if diff := cmp.Diff(want, hashesOf(t, "main:app/s")); diff != "" {
+				t.Errorf("commits differ (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
+// hashesOf returns the commits in the history of a source.
+func hashesOf(t *testing.T, source string) (hashes []string) {
+	t.Helper()
+	for c, err := range History(ParseSources([]string{source})) {
+		if err != nil {
+			t.Fatal(err)
+		}
+		hashes = append(hashes, c.Hash)
+	}
+	return hashes
 }
 
 // A clone without trees fetches those of each commit that git passes, one commit at a time.
