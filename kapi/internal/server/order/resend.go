@@ -164,6 +164,7 @@ func (t *resendTable) finish(conn uint64, batches []arrivedBatch) {
 
 		if b.isRunning {
 			b.state.finish()
+			b.state.isKnown = b.state.isKnown || b.outcome.isAcknowledged
 			if b.outcome.hasReceipt {
 				b.state.add(storedBatch{b.batchID, b.outcome.receipt}, conn, t.accepted.Load())
 			}
@@ -179,6 +180,7 @@ func (t *resendTable) restore(source batchSource, id batchID, offset int64) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	state := t.sources.touch(source)
+	state.isKnown = true
 	state.failedOn = 0 // even if the batch is known, because a leader can return before another has stored anything
 	if n := len(state.stored); n > 0 && state.stored[n-1].covers(b) {
 		return

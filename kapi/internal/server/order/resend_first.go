@@ -22,9 +22,10 @@ package order
 //
 //   - It has the lowest number that was refused. That counts on any connection, because a busy Cluster
 //     resends on another one.
-//   - Its connection has had a resend refused, like the fourth batch in the second case. From then on, only that
-//     connection's backlog decides. The lowest number may never return, and Platformatic's client resends in
-//     any order. The first resend is no proof, because librdkafka can resend a later batch first.
+//   - It comes on the connection of the latest failure, and the last batch that the table has refused was a
+//     resend, like the fourth batch in the second case. Only the connection's backlog then decides, because the
+//     lowest number may never return, and Platformatic's client resends in any order. The first resend must
+//     still be refused, because librdkafka can resend a later batch first.
 //
 // The rule has two exceptions. It does not apply in the versions of Produce that KafkaJS uses, and
 // a server without peers refuses nobody whom it has not refused before.
@@ -52,8 +53,9 @@ type gapHistory struct {
 	wasResend bool  // the last one came on the connection of the latest failure
 }
 
-// isUnknown is false while a handler has a batch of the source, because the next one must then follow that one.
-func (s *sourceState) isUnknown() bool { return s.acknowledgedOn == 0 && s.running == 0 }
+// awaitsFirst reports whether the source's next batch would be the first of an unknown producer.
+// While a handler has a batch, the next one must follow that one instead.
+func (s *sourceState) awaitsFirst() bool { return !s.isKnown && s.running == 0 }
 
 // mayStartWith reports whether a batch that has arrived on conn may be the first of an unknown producer.
 func (s *sourceState) mayStartWith(b *arrivedBatch, conn uint64, brokers brokerCount) bool {

@@ -25,10 +25,11 @@ func (b storedBatch) covers(other storedBatch) bool {
 // A sourceState is what the server knows about a producer in a partition. Connections are numbered by age.
 type sourceState struct {
 	stored         []storedBatch // oldest first
-	acknowledgedOn uint64        // the connection of the last one, even if it is forgotten, or 0
+	acknowledgedOn uint64        // the connection of the last one
 	failedOn       uint64        // the connection on which the latest batch has failed or been refused, or 0
 	fenced         uint64        // the server's newest connection when the last one's epoch got its first receipt
 	gaps           gapHistory    // matters only while the producer is unknown
+	isKnown        bool          // a batch has been acknowledged or restored, even if stored lacks it
 	isMixed        bool          // the numbers have gone back, so connections may belong to different producers
 
 	running   int32   // the batches that handlers have
@@ -89,7 +90,7 @@ func (s *sourceState) judge(b *arrivedBatch, conn uint64, idsMayRepeat bool, bro
 			return batchIsResent, &stored.receipt
 		}
 	}
-	if s.isUnknown() && !s.mayStartWith(b, conn, brokers) {
+	if s.awaitsFirst() && !s.mayStartWith(b, conn, brokers) {
 		return batchSkipsAhead, nil
 	}
 	if len(s.stored) == 0 || idsMayRepeat && s.isMixed {

@@ -22,8 +22,9 @@ type newNode struct {
 	*kapi.Server
 	t        *testing.T
 	brokers  int
-	listings int     // the calls of its handler for Metadata
-	stored   []int32 // the sequence numbers that its handler has got
+	code     kerror.Code // that its handler gives a batch
+	listings int         // the calls of its handler for Metadata
+	stored   []int32     // the sequence numbers that its handler has got
 }
 
 func startNewNode(t *testing.T, brokers int) *newNode {
@@ -32,6 +33,7 @@ func startNewNode(t *testing.T, brokers int) *newNode {
 	kapi.Handle(s, func(_ *Header, req *kafka.ProduceRequest, resp *kafka.ProduceResponse) error {
 		n.stored = append(n.stored, sequenceIn(req))
 		OnlyResult(resp).BaseOffset = int64(2 * len(n.stored))
+		OnlyResult(resp).ErrorCode = n.code
 		return nil
 	})
 	kapi.Handle(s, func(_ *Header, _ *kafka.MetadataRequest, resp *kafka.MetadataResponse) error {
@@ -122,6 +124,7 @@ func TestUnknownProducerAmongSeveralNodes(t *testing.T) {
 		"starts twice with a later batch": {[][]int32{{6, 8}, {8}, {8, 6, 8}}, []int32{6, 8}},
 		"resends in any order":            {[][]int32{{10, 8, 12, 10, 8}}, []int32{10, 8}},
 		"skips a refused batch once":      {[][]int32{{6, 8, 8, 6, 6, 8}}, []int32{6, 8}},
+		"skips it on two connections":     {[][]int32{{6, 8, 8}, {8, 6, 8}}, []int32{6, 8}},
 		"refused batch is stored by peer": {[][]int32{{6, 8, 8, 8}}, []int32{8}},
 		"rest is resent in any order":     {[][]int32{{6, 10, 8, 12, 10, 8}}, []int32{10, 8}},
 	} {
@@ -167,6 +170,24 @@ func TestUnknownProducerDoesNotDependOnTheHandlerForMetadata(t *testing.T) {
 		}
 		if n.listings > 0 {
 			t.Errorf("the server has called the handler %d times", n.listings)
+		}
+	})
+}
+
+// The server keeps no receipt for that code. If it took the producer for unknown, it would refuse each later batch twice,
+// and for ever if the producer resends on other connections.
+func TestProducerIsKnownOnceAHandlerReportsADuplicate(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := startNewNode(t, 2)
+		n.code = kerror.DuplicateSequenceNumber
+
+		codes := sendBatches(n.connect(), 6, 6, 8)
+		n.code = kerror.None
+		codes = append(codes, sendBatches(n.connect(), 10)...)
+
+		want := []kerror.Code{kerror.NotEnoughReplicas, kerror.DuplicateSequenceNumber, kerror.DuplicateSequenceNumber, kerror.None}
+		if diff := cmp.Diff(want, codes); diff != "" {
+			t.Errorf("codes (-want +got):\n%s", diff)
 		}
 	})
 }
