@@ -164,7 +164,7 @@ func (t *resendTable) finish(conn uint64, batches []arrivedBatch) {
 
 		if b.isRunning {
 			b.state.finish()
-			b.state.isKnown = b.state.isKnown || b.outcome.isAcknowledged
+			b.state.noteOutcome(b)
 			if b.outcome.hasReceipt {
 				b.state.add(storedBatch{b.batchID, b.outcome.receipt}, conn, t.accepted.Load())
 			}

@@ -1,7 +1,9 @@
 package order
 
+import "math"
+
 // This file has the rule for the first batch that the server gets from an unknown producer. A producer is unknown
-// in a partition until a handler acknowledges one of its batches or one is restored, and again after an eviction.
+// in a partition until a handler stores one of its batches or one is restored, and again after an eviction.
 //
 // A producer starts at 0, so a higher first number leaves a gap. The missing batches may be on their way to a
 // former leader, and must then be stored first. But they may also have expired long ago. The server cannot tell,
@@ -24,8 +26,8 @@ package order
 //     resends on another one.
 //   - It comes on the connection of the latest failure, and the last batch that the table has refused was a
 //     resend, like the fourth batch in the second case. Only the connection's backlog then decides, because the
-//     lowest number may never return, and Platformatic's client resends in any order. The first resend must
-//     still be refused, because librdkafka can resend a later batch first.
+//     lowest number may never return, and Platformatic's client resends in any order. The first resend of a
+//     higher number must still be refused, because librdkafka can resend a later batch first.
 //
 // The rule has two exceptions. It does not apply in the versions of Produce that KafkaJS uses, and
 // a server without peers refuses nobody whom it has not refused before.
@@ -49,7 +51,7 @@ func (c brokerCount) mayHavePeers() bool { return c.hasHandler && c.most != 1 }
 // A gapHistory sums up the batches of a source that the table has refused for a gap.
 // It omits those that a connection's backlog has refused.
 type gapHistory struct {
-	lowest    int32 // of their sequence numbers, or 0 if there are none
+	lowest    int32 // of their sequence numbers, or 0 if there are none; noteOutcome can advance it
 	wasResend bool  // the last one came on the connection of the latest failure
 }
 
@@ -76,4 +78,18 @@ func (s *sourceState) noteGap(b *arrivedBatch, conn uint64) {
 		s.gaps.lowest = b.start
 	}
 	s.gaps.wasResend = conn == s.failedOn
+}
+
+// noteOutcome takes a batch that a handler has finished.
+//
+// A handler can acknowledge one without a receipt, as with DUPLICATE_SEQUENCE_NUMBER. The table then has no stored batch
+// that would reveal a gap. So a producer that has had batches refused stays unknown, and may go on with the next number.
+func (s *sourceState) noteOutcome(b *arrivedBatch) {
+	switch {
+	case !b.outcome.isAcknowledged:
+	case b.outcome.hasReceipt, s.gaps.lowest == 0:
+		s.isKnown = true
+	default:
+		s.gaps = gapHistory{lowest: b.end & math.MaxInt32}
+	}
 }

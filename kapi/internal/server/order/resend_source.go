@@ -29,7 +29,7 @@ type sourceState struct {
 	failedOn       uint64        // the connection on which the latest batch has failed or been refused, or 0
 	fenced         uint64        // the server's newest connection when the last one's epoch got its first receipt
 	gaps           gapHistory    // matters only while the producer is unknown
-	isKnown        bool          // a batch has been acknowledged or restored, even if stored lacks it
+	isKnown        bool          // see resend_first.go; it stays true if stored becomes empty
 	isMixed        bool          // the numbers have gone back, so connections may belong to different producers
 
 	running   int32   // the batches that handlers have

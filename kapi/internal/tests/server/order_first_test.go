@@ -1,6 +1,7 @@
 package server_test
 
 import (
+	"math"
 	"slices"
 	"testing"
 	"testing/synctest"
@@ -174,22 +175,32 @@ func TestUnknownProducerDoesNotDependOnTheHandlerForMetadata(t *testing.T) {
 	})
 }
 
-// The server keeps no receipt for that code. If it took the producer for unknown, it would refuse each later batch twice,
-// and for ever if the producer resends on other connections.
-func TestProducerIsKnownOnceAHandlerReportsADuplicate(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		n := startNewNode(t, 2)
-		n.code = kerror.DuplicateSequenceNumber
+// The server keeps no receipt for DUPLICATE_SEQUENCE_NUMBER. Each list of numbers has its own connection,
+// and the handler gives that code to the batches of the first.
+func TestUnknownProducerGoesOnAfterItsHandlerReportsADuplicate(t *testing.T) {
+	for name, test := range map[string]struct {
+		duplicates, next []int32
+		handled          []int32
+	}{
+		"starts at 0":                 {[]int32{0, 2}, []int32{4}, []int32{0, 2, 4}},
+		"was refused":                 {[]int32{6, 6, 8}, []int32{10}, []int32{6, 8, 10}},
+		"goes on with a later batch":  {[]int32{6, 8, 10, 6}, []int32{10, 8, 10}, []int32{6, 8, 10}},
+		"resends the duplicate again": {[]int32{6, 6}, []int32{6, 8, 6, 8}, []int32{6, 6, 8}},
+		"numbers wrap around":         {[]int32{math.MaxInt32, math.MaxInt32}, []int32{1}, []int32{math.MaxInt32, 1}},
+	} {
+		RunInBubble(t, name, func(t *testing.T) {
+			n := startNewNode(t, 2)
 
-		codes := sendBatches(n.connect(), 6, 6, 8)
-		n.code = kerror.None
-		codes = append(codes, sendBatches(n.connect(), 10)...)
+			n.code = kerror.DuplicateSequenceNumber
+			sendBatches(n.connect(), test.duplicates...)
+			n.code = kerror.None
+			sendBatches(n.connect(), test.next...)
 
-		want := []kerror.Code{kerror.NotEnoughReplicas, kerror.DuplicateSequenceNumber, kerror.DuplicateSequenceNumber, kerror.None}
-		if diff := cmp.Diff(want, codes); diff != "" {
-			t.Errorf("codes (-want +got):\n%s", diff)
-		}
-	})
+			if diff := cmp.Diff(test.handled, n.stored); diff != "" {
+				t.Errorf("batches that the handler has got (-want +got):\n%s", diff)
+			}
+		})
+	}
 }
 
 func TestNodeWithoutAHandlerForMetadataHasNoPeers(t *testing.T) {
