@@ -3,7 +3,8 @@ package order
 import "math"
 
 // This file has the rule for the first batch that the server gets from an unknown producer. A producer is unknown
-// in a partition until a handler stores one of its batches or one is restored, and again after an eviction.
+// in a partition until a handler acknowledges one of its batches (but see noteOutcome) or one is restored,
+// and again after an eviction.
 //
 // A producer starts at 0, so a higher first number leaves a gap. The missing batches may be on their way to a
 // former leader, and must then be stored first. But they may also have expired long ago. The server cannot tell,
